@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import { createWatchCheck } from '../src/loop/watch-check.js';
+import { WatchCheck } from '../src/loop/watch-check.js';
 
 beforeEach(() => {
   jest.useFakeTimers();
@@ -18,12 +18,12 @@ it.each([
   const lastFailure = new Error('connection refused');
   const totals = { failures, watches: failures };
   const health = { consecutiveFailures: failures, lastFailure, totals };
-  const check = createWatchCheck([{ health: () => health as never }]);
-  check();
+  const watch = new WatchCheck({ health: () => health as never });
+  watch.check();
 
   if (isReopened) totals.watches += 1;
-  check();
+  watch.check();
   jest.advanceTimersByTime(after);
 
-  expect(check()).toBe(isBroken ? lastFailure : undefined);
+  expect(watch.check()).toBe(isBroken ? lastFailure : undefined);
 });

@@ -1,13 +1,11 @@
 // The loop that rolls out pools of every kind. Like a manager of controller-runtime, it owns the
 // caches and the work queue, and runs the reconcilers. A driver adds what is special to its pools.
-import { resources } from '@gardener-inplace/api';
 import { redactingLogger } from '@gardener-inplace/api/internal';
 import {
   type Clock,
   createWorkQueue,
   type EventRecorder,
   type Informer,
-  informerCheck,
   isKubeError,
   type KubeClient,
   type KubeObject,
@@ -18,8 +16,9 @@ import {
   type ReconcileResult,
   runController,
   silentLogger,
+  type WorkQueue,
 } from '@gardener-inplace/kube-runtime';
-import { createPoolCalls, type PoolCallOptions } from '../calls/pool-calls.js';
+import { createPoolCalls, type PoolCallOptions, type PoolCalls } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
 import {
   type ClusterCaches,
@@ -34,8 +33,8 @@ import { HeartbeatReader } from './heartbeats.js';
 import type { OnRefused } from './optional-informer.js';
 import { createPoolWrites } from './own-writes.js';
 import { PoolMetrics } from './pool-metrics.js';
-import { Reconciler } from './reconcile.js';
-import { createWatchCheck } from './watch-check.js';
+import { Reconciler, type SharedServices } from './reconcile.js';
+import { Watches } from './watches.js';
 
 export interface LoopOptions {
   /** The cluster with the MachineDeployments, MachineSets and Machines. Default: `target`. */
@@ -105,62 +104,60 @@ const longestReconcileBackoffMilliseconds = 10_000;
 const brokenWatchRequeueMilliseconds = 1000;
 
 export function createLoop(options: LoopOptions): Loop {
-  const { target, control = target, readPod, clock, metrics, recorder } = options;
+  const { target, clock } = options;
   const log = options.log === silentLogger ? silentLogger : redactingLogger(options.log);
-  const { settleMilliseconds = 0, onRefused = warnOfMissingPermission } = options;
-  /** Undefined until `run` is called. */
-  let runningDriver: LoopDriver | undefined;
-
-  const queue = createWorkQueue({
-    clock,
-    observer: metrics?.queue('pool'),
-    maximumMilliseconds: longestReconcileBackoffMilliseconds,
-  });
-  const changedPools = new Set<string>();
-
-  const caches = createClusterCaches(target, {
-    readPod,
-    clock,
-    onFailure: onWatchFailure,
-    onRefused,
-  });
-  const informers: Record<string, Informer<KubeObject>> = { ...caches };
-  /** The caches of the resources that plans write to, by the resource's plural. */
-  const writtenCaches: Record<string, Informer<KubeObject>> = {
-    [resources.nodes.plural]: caches.nodes,
-  };
-  const checkWatches = createWatchCheck([caches.nodes, caches.pods, caches.budgets]);
-
-  const heartbeats = new HeartbeatReader(target, caches.nodes, clock, onRefused);
-  const evictions = createEvictionMemory(() => new Date(clock.now()));
-  const poolMetrics = metrics ? new PoolMetrics(metrics, clock) : undefined;
-  const calls = createPoolCalls({
-    ...options.calling,
+  const manager = new Manager({ ...options, log });
+  return {
     target,
-    clock,
     log,
-    enqueue,
-    describeTarget: async (pool) =>
-      runningDriver?.describeTarget?.(pool) ?? options.calling?.describeTarget?.(),
-    onUndelivered: (pool, call, detail) =>
-      new PoolEvents(pool, { log, recorder }, caches.nodes).undelivered(call, detail),
-    count: (pool, call, isOk) => poolMetrics?.countCall(pool, call, isOk),
-  });
-  const reconcilers = new Map<string, Reconciler>();
+    clock,
+    caches: manager.caches,
+    enqueue: (pool, milliseconds) => manager.enqueue(pool, milliseconds),
+    takeChange: (pool) => manager.takeChange(pool),
+    onWatchFailure: (error) => manager.onWatchFailure(error),
+    addCache: (name, plural, cache) => manager.watches.add(name, plural, cache),
+    run: (driver, signal, cancelled) => manager.run(driver, signal, cancelled),
+  };
+}
 
-  async function run(
-    driver: LoopDriver,
-    signal: AbortSignal,
-    cancelled?: AbortSignal,
-  ): Promise<void> {
-    runningDriver = driver;
-    followCluster(caches, driver, enqueue);
+class Manager {
+  readonly caches: ClusterCaches;
+  readonly watches: Watches;
+  private readonly queue: WorkQueue;
+  /** The pools that were enqueued since their last `takeChange`. */
+  private readonly changedPools = new Set<string>();
+  private readonly services: SharedServices;
+  /** A pool has a reconciler from its first reconcile until it is gone. */
+  private readonly reconcilers = new Map<string, Reconciler>();
+  /** Undefined until `run` is called. */
+  private driver: LoopDriver | undefined;
 
-    for (const [name, informer] of Object.entries(informers)) metrics?.informer(name, informer);
+  constructor(private readonly options: LoopOptions) {
+    const { target, readPod, clock, log, metrics, onRefused = logMissingPermission(log) } = options;
+    this.queue = createWorkQueue({
+      clock,
+      observer: metrics?.queue('pool'),
+      maximumMilliseconds: longestReconcileBackoffMilliseconds,
+    });
+    const onFailure = (error: unknown): void => this.onWatchFailure(error);
+    this.caches = createClusterCaches(target, { readPod, clock, onFailure, onRefused });
+    this.watches = new Watches(this.caches);
+    this.services = this.createServices(onRefused);
+  }
+
+  async run(driver: LoopDriver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
+    const { clock, metrics, concurrency, syncTimeoutMilliseconds } = this.options;
+    const { calls, enqueue } = this.services;
+    this.driver = driver;
+    followCluster(this.caches, driver, enqueue);
+
     const watchAbort = new AbortController();
-    const watches = Object.values(informers).map((informer) => informer.start(watchAbort.signal));
-    options.onWatching?.(informerCheck(informers));
+    const watchesStopped = this.watches.start(watchAbort.signal, metrics);
+    this.options.onWatching?.(this.watches.createReadinessCheck());
 
+    const stopCalls = (): void => {
+      void calls.stop();
+    };
     // If a JavaScript caller has left out `signal`, `runController` reports that. An error thrown
     // here would leave the watches running.
     signal?.addEventListener('abort', stopCalls);
@@ -168,77 +165,38 @@ export function createLoop(options: LoopOptions): Loop {
     try {
       await runController({
         name: 'pool',
-        queue,
-        informers: Object.values(informers),
+        queue: this.queue,
+        informers: this.watches.list(),
         signal,
         cancelled,
         clock,
-        concurrency: options.concurrency,
-        syncTimeoutMilliseconds: options.syncTimeoutMilliseconds,
-        reconcile: (pool, context) => reconcile(driver, pool, context),
-        onReconciled: (report) => reportReconcile(driver, report),
+        concurrency,
+        syncTimeoutMilliseconds,
+        reconcile: (pool, context) => this.reconcile(driver, pool, context),
+        onReconciled: (report) => this.reportReconcile(driver, report),
       });
     } finally {
       // Another process may lead from now on, and this one no longer knows the state of the pools.
-      if (!options.isStatusFinal?.()) poolMetrics?.removeAll();
+      if (!this.options.isStatusFinal?.()) this.services.metrics?.removeAll();
       watchAbort.abort();
       signal?.removeEventListener('abort', stopCalls);
       cancelled?.removeEventListener('abort', stopCalls);
-      await Promise.all([...watches, calls.stop()]);
+      await Promise.all([...watchesStopped, calls.stop()]);
     }
   }
 
-  async function reconcile(
-    driver: LoopDriver,
-    pool: string,
-    context: ReconcileContext,
-  ): Promise<ReconcileResult> {
-    // The cache of a watch that stays broken would hide a canary whose pods crash.
-    const watchFailure = checkWatches();
-    if (watchFailure !== undefined) {
-      enqueue(pool, brokenWatchRequeueMilliseconds);
-      throw watchFailure;
-    }
-
-    const reconciler = reconcilers.get(pool) ?? addReconciler(driver, pool);
-    return reconciler.reconcile(context);
+  enqueue(pool: string, milliseconds = 0): void {
+    this.changedPools.add(pool);
+    this.queue.addAfter(pool, Math.max(milliseconds, this.options.settleMilliseconds ?? 0));
   }
 
-  function addReconciler(driver: LoopDriver, pool: string): Reconciler {
-    const reconciler = new Reconciler(pool, driver, {
-      control,
-      target,
-      readPod,
-      evictions,
-      heartbeats,
-      enqueue,
-      calls,
-      clock,
-      log,
-      metrics: poolMetrics,
-      ownWrites: createPoolWrites(writtenCaches, clock),
-      events: new PoolEvents(pool, { log, recorder }, caches.nodes),
-      isStatusNeeded: metrics !== undefined || recorder !== undefined || log !== silentLogger,
-      onGone: () => reconcilers.delete(pool),
-    });
-    reconcilers.set(pool, reconciler);
-    return reconciler;
+  takeChange(pool: string): boolean {
+    return this.changedPools.delete(pool);
   }
 
-  function reportReconcile(driver: LoopDriver, report: ReconcileReport): void {
-    const { key: pool, reconcileID, error } = report;
-    if (error !== undefined) {
-      // `onWatchFailure` has already logged the failure of a watch.
-      const isWatchFailure = error === checkWatches();
-      if (!isWatchFailure) log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
-      driver.onFailure?.(error, 'reconcile');
-    }
-    metrics?.observeReconcile(report);
-    options.onReconciled?.(report);
-  }
-
-  function onWatchFailure(error: unknown): void {
-    const haveCachesSynced = Object.values(informers).every((informer) => informer.hasSynced());
+  onWatchFailure(error: unknown): void {
+    const { log } = this.options;
+    const haveCachesSynced = this.watches.haveSynced();
     if (haveCachesSynced) {
       // Code 0 means that there was no response. A lost connection is routine, and is resumed.
       const level = isKubeError(error) && error.code === 0 ? 'debug' : 'warn';
@@ -249,36 +207,88 @@ export function createLoop(options: LoopOptions): Loop {
     }
 
     // The check has to see every failure to tell when the next attempt begins.
-    checkWatches();
-    runningDriver?.onFailure?.(error, haveCachesSynced ? 'watch' : 'first-list');
+    this.watches.check();
+    this.driver?.onFailure?.(error, haveCachesSynced ? 'watch' : 'first-list');
   }
 
-  function warnOfMissingPermission(what: string, loss: string, err: unknown): void {
-    log.warn({ err, what, loss }, 'Optional RBAC permission is missing');
+  private async reconcile(
+    driver: LoopDriver,
+    pool: string,
+    context: ReconcileContext,
+  ): Promise<ReconcileResult> {
+    // The cache of a watch that stays broken would hide a canary whose pods crash.
+    const watchFailure = this.watches.check();
+    if (watchFailure !== undefined) {
+      this.enqueue(pool, brokenWatchRequeueMilliseconds);
+      throw watchFailure;
+    }
+
+    const reconciler = this.reconcilers.get(pool) ?? this.addReconciler(driver, pool);
+    return reconciler.reconcile(context);
   }
 
-  function stopCalls(): void {
-    void calls.stop();
+  private addReconciler(driver: LoopDriver, pool: string): Reconciler {
+    const reconciler = new Reconciler(pool, driver, {
+      ...this.services,
+      ownWrites: createPoolWrites(this.watches.writtenCaches, this.options.clock),
+      events: this.createEvents(pool),
+      onGone: () => this.reconcilers.delete(pool),
+    });
+    this.reconcilers.set(pool, reconciler);
+    return reconciler;
   }
 
-  function enqueue(pool: string, milliseconds = 0): void {
-    changedPools.add(pool);
-    queue.addAfter(pool, Math.max(milliseconds, settleMilliseconds));
+  private reportReconcile(driver: LoopDriver, report: ReconcileReport): void {
+    const { log, metrics } = this.options;
+    const { key: pool, reconcileID, error } = report;
+    if (error !== undefined) {
+      // `onWatchFailure` has already logged the failure of a watch.
+      const isWatchFailure = error === this.watches.check();
+      if (!isWatchFailure) log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
+      driver.onFailure?.(error, 'reconcile');
+    }
+    metrics?.observeReconcile(report);
+    this.options.onReconciled?.(report);
   }
 
-  return {
-    target,
-    log,
-    clock,
-    caches,
-    enqueue,
-    takeChange: (pool) => changedPools.delete(pool),
-    onWatchFailure,
-    addCache(name, plural, cache) {
-      writtenCaches[plural] = cache;
-      informers[name] = cache;
-      return cache;
-    },
-    run,
-  };
+  private createServices(onRefused: OnRefused): SharedServices {
+    const { target, control = target, readPod, clock, log, metrics, recorder } = this.options;
+    return {
+      control,
+      target,
+      readPod,
+      clock,
+      log,
+      enqueue: (pool, milliseconds) => this.enqueue(pool, milliseconds),
+      heartbeats: new HeartbeatReader(target, this.caches.nodes, clock, onRefused),
+      evictions: createEvictionMemory(() => new Date(clock.now())),
+      metrics: metrics ? new PoolMetrics(metrics, clock) : undefined,
+      calls: this.createCalls(),
+      isStatusNeeded: metrics !== undefined || recorder !== undefined || log !== silentLogger,
+    };
+  }
+
+  private createCalls(): PoolCalls {
+    const { target, clock, log, calling } = this.options;
+    return createPoolCalls({
+      ...calling,
+      target,
+      clock,
+      log,
+      enqueue: (pool) => this.enqueue(pool),
+      describeTarget: async (pool) =>
+        this.driver?.describeTarget?.(pool) ?? calling?.describeTarget?.(),
+      onUndelivered: (pool, call, detail) => this.createEvents(pool).undelivered(call, detail),
+      count: (pool, call, isOk) => this.services.metrics?.countCall(pool, call, isOk),
+    });
+  }
+
+  private createEvents(pool: string): PoolEvents {
+    const { log, recorder } = this.options;
+    return new PoolEvents(pool, { log, recorder }, this.caches.nodes);
+  }
+}
+
+function logMissingPermission(log: Logger): OnRefused {
+  return (what, loss, err) => log.warn({ err, what, loss }, 'Optional RBAC permission is missing');
 }

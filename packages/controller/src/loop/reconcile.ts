@@ -26,6 +26,7 @@ import {
   type Step,
   type Work,
 } from './driver.js';
+import type { PoolEvents } from './events.js';
 import type { EvictionMemory } from './eviction-memory.js';
 import { FailingReads } from './failing-reads.js';
 import { FaultyNodes } from './faulty-nodes.js';
@@ -34,8 +35,8 @@ import { createLiveRead } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
 import { RefusalBackoff } from './refusal-backoff.js';
 
-export interface ReconcilerOptions extends StepApplierOptions {
-  readonly ownWrites: PoolWrites;
+/** What the reconcilers of all pools have in common. */
+export interface SharedServices extends Omit<StepApplierOptions, 'ownWrites' | 'events'> {
   readonly evictions: EvictionMemory;
   readonly heartbeats: HeartbeatReader;
   readonly enqueue: Enqueue;
@@ -43,6 +44,11 @@ export interface ReconcilerOptions extends StepApplierOptions {
   readonly calls: PoolCalls;
   /** Whether a log, a recorder or metrics use the pool's status, which is costly to compute. */
   readonly isStatusNeeded: boolean;
+}
+
+interface ReconcilerOptions extends SharedServices {
+  readonly ownWrites: PoolWrites;
+  readonly events: PoolEvents;
   /** Called when the pool is gone, so that the loop can drop this reconciler. */
   readonly onGone: () => void;
 }

@@ -1,13 +1,5 @@
 // Detects watches that cannot be reopened. Their caches go stale, so no plan may be made from them.
-import type { Informer, KubeObject } from '@gardener-inplace/kube-runtime';
-
-/**
- * Returns the last failure of a watch that cannot be reopened, or undefined if there is none. Call
- * it after each failure too, so that it can tell when the next attempt has begun.
- */
-type WatchCheck = () => unknown;
-
-type WatchedInformer = Pick<Informer<KubeObject>, 'health'>;
+import type { Informer, InformerHealth, KubeObject } from '@gardener-inplace/kube-runtime';
 
 /**
  * A watch that has not failed for this long counts as open. Its first bookmark would prove that
@@ -15,35 +7,35 @@ type WatchedInformer = Pick<Informer<KubeObject>, 'health'>;
  */
 const openAfterMilliseconds = 2000;
 
-/** Creates one check for several informers. It reports the first whose watch is broken. */
-export function createWatchCheck(informers: readonly WatchedInformer[]): WatchCheck {
-  const checks = informers.map(createInformerCheck);
-  return () => {
-    // Every check has to run, because each keeps track of its informer's attempts.
-    const failures = checks.map((check) => check());
-    return failures.find((failure) => failure !== undefined);
-  };
-}
-
-function createInformerCheck(informer: WatchedInformer): WatchCheck {
-  let previous = { failures: 0, watches: 0 };
+export class WatchCheck {
+  /** The informer's totals when they were last seen to change. */
+  private lastTotals = { failures: 0, watches: 0 };
   /** When the first watch after the last failure was seen to start. Infinity until then. */
-  let reopenedAt = Infinity;
+  private reopenedAt = Infinity;
 
-  return () => {
-    const { consecutiveFailures, lastFailure, totals } = informer.health();
-    const { failures, watches } = totals;
-    if (failures !== previous.failures) {
-      previous = { failures, watches };
-      reopenedAt = Infinity;
-    } else if (watches > previous.watches) {
-      previous = { failures, watches };
-      reopenedAt = Math.min(reopenedAt, performance.now());
-    }
+  constructor(private readonly informer: Pick<Informer<KubeObject>, 'health'>) {}
+
+  /**
+   * Returns the last failure if the watch cannot be reopened, and otherwise undefined. Call it
+   * after each failure too, so that it can tell when the next attempt has begun.
+   */
+  check(): unknown {
+    const { consecutiveFailures, lastFailure, totals } = this.informer.health();
+    this.noteAttempts(totals);
 
     // A single failure is routine.
     if (consecutiveFailures <= 1) return undefined;
-    const isOpenAgain = performance.now() - reopenedAt >= openAfterMilliseconds;
+    const isOpenAgain = performance.now() - this.reopenedAt >= openAfterMilliseconds;
     return isOpenAgain ? undefined : lastFailure;
-  };
+  }
+
+  private noteAttempts({ failures, watches }: InformerHealth['totals']): void {
+    if (failures !== this.lastTotals.failures) {
+      this.lastTotals = { failures, watches };
+      this.reopenedAt = Infinity;
+    } else if (watches > this.lastTotals.watches) {
+      this.lastTotals = { failures, watches };
+      this.reopenedAt = Math.min(this.reopenedAt, performance.now());
+    }
+  }
 }
