@@ -43,34 +43,45 @@ export function createShootInfoReader(
   log: Pick<Logger, 'warn'>,
   clock: Clock,
 ): ShootInfoReader {
-  let cached: { readonly data: ShootInfo; readonly expiresAt: number } | undefined;
-  let hasWarned = false;
+  const cache = new ShootInfoCache(target, log, clock);
+  return (signal) => cache.read(signal);
+}
 
-  async function readCached(signal: AbortSignal): Promise<ShootInfo> {
-    if (cached === undefined || clock.monotonic() >= cached.expiresAt) {
-      const data = await readOrWarn(signal);
-      cached = { data, expiresAt: clock.monotonic() + cacheMilliseconds };
+class ShootInfoCache {
+  private cached: { readonly data: ShootInfo; readonly expiresAt: number } | undefined;
+  /** Whether a failure was logged since the last successful read. */
+  private hasWarned = false;
+
+  constructor(
+    private readonly target: Pick<KubeClient, 'get'>,
+    private readonly log: Pick<Logger, 'warn'>,
+    private readonly clock: Clock,
+  ) {}
+
+  async read(signal: AbortSignal): Promise<ShootInfo> {
+    if (this.cached === undefined || this.clock.monotonic() >= this.cached.expiresAt) {
+      const data = await this.getOrWarn(signal);
+      this.cached = { data, expiresAt: this.clock.monotonic() + cacheMilliseconds };
     }
-    return cached.data;
+    return this.cached.data;
   }
 
-  async function readOrWarn(signal: AbortSignal): Promise<ShootInfo> {
+  private async getOrWarn(signal: AbortSignal): Promise<ShootInfo> {
+    const { target } = this;
     try {
       const { data } = await target.get<ConfigMap>(resources.configMaps, shootInfoName, { signal });
-      hasWarned = false;
+      this.hasWarned = false;
       return data;
     } catch (error) {
       if (signal.aborted || !isKubeError(error)) throw error;
-      if (!hasWarned) {
-        log.warn(
+      if (!this.hasWarned) {
+        this.log.warn(
           { err: error },
           'Cannot get ConfigMap kube-system/shoot-info; pools with "window: shoot" start no node',
         );
       }
-      hasWarned = true;
+      this.hasWarned = true;
       return undefined;
     }
   }
-
-  return readCached;
 }
