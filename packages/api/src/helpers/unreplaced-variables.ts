@@ -39,26 +39,32 @@ interface Field {
 }
 
 /**
+ * What is wrong with a variable. An unknown variable may really be part of a token, so it has a
+ * `redactedDetail` too, which does not quote it.
+ */
+type Mistake = readonly [detail: string, redactedDetail?: string];
+
+type FieldMistake = readonly [field: string, ...Mistake];
+
+/**
  * Lists the fields of a check, a hook or a pool's spec that have one of our variables in a spelling
  * that is not replaced, each with what to write instead. In checks and hooks, the variables of
  * other tools count too. They do not count in code, which may have its own variables, or in a
  * notification, which is better sent with a flaw than not at all.
  */
-export function unreplacedVariables(
-  subject: unknown,
-): readonly (readonly [field: string, detail: string])[] {
+export function unreplacedVariables(subject: unknown): readonly FieldMistake[] {
   if (!isRecord(subject)) return [];
   const isNotification = subject['notification'] === true;
 
-  const problems: [field: string, detail: string][] = [];
+  const problems: FieldMistake[] = [];
   for (const [key, value] of Object.entries(subject)) {
     const field = readField(key, value);
     if (field === undefined) continue;
 
-    let detail = findMisspelledVariable(field);
+    let mistake = findMisspelledVariable(field);
     const allowsForeignVariables = field.isPoolCommand || isNotification;
-    if (detail === undefined && !allowsForeignVariables) detail = findForeignVariable(field);
-    if (detail !== undefined) problems.push([key, detail]);
+    if (mistake === undefined && !allowsForeignVariables) mistake = findForeignVariable(field);
+    if (mistake !== undefined) problems.push([key, ...mistake]);
   }
   return problems;
 }
@@ -193,11 +199,11 @@ interface Reference {
 }
 
 /** Describes the first reference to one of our variables that would not be replaced. */
-function findMisspelledVariable(field: Field): string | undefined {
+function findMisspelledVariable(field: Field): Mistake | undefined {
   for (const word of field.words) {
     for (const reference of findReferences(word)) {
       const detail = judgeReference(reference, word, field);
-      if (detail !== undefined) return detail;
+      if (detail !== undefined) return [detail];
     }
   }
   return undefined;
@@ -267,14 +273,14 @@ function isMeantForShell({ text, written }: Reference, word: Word): boolean {
 }
 
 /** Describes the first variable of another tool in a check or hook. Nothing would replace it. */
-function findForeignVariable(field: Field): string | undefined {
+function findForeignVariable(field: Field): Mistake | undefined {
   for (const word of field.words) {
     if (word.isCode) continue;
 
     // Our own placeholders are masked, so that they are not reported as unknown.
     const masked = { ...word, text: replaceVariables(word.text, () => '-') };
-    const detail = findDollarVariable(masked, field) ?? findNodeTemplate(masked);
-    if (detail !== undefined) return detail;
+    const mistake = findDollarVariable(masked, field) ?? findNodeTemplate(masked);
+    if (mistake !== undefined) return mistake;
   }
   return undefined;
 }
@@ -295,7 +301,7 @@ const literalDollarAdvice: Readonly<Record<string, string>> = {
  * Describes the first variable with a dollar sign. A request must have none. A body or a command
  * may have its own, so only a name for the node in upper case is reported there.
  */
-function findDollarVariable({ text, place }: Word, field: Field): string | undefined {
+function findDollarVariable({ text, place }: Word, field: Field): Mistake | undefined {
   for (const match of text.matchAll(dollarVariable)) {
     const [variable, bracket, name = ''] = match;
     if (bracket !== '(' && field.defines(name)) continue;
@@ -308,7 +314,7 @@ function findDollarVariable({ text, place }: Word, field: Field): string | undef
       ? startsWord || name.startsWith('NODE')
       : startsWord && place === 'request';
     if (mayMeanNode && isNameForNode(name)) {
-      return `has ${variable}, which is not replaced; write $(NODE_NAME)`;
+      return [`has ${variable}, which is not replaced; write $(NODE_NAME)`];
     }
     if (place !== 'request') continue;
 
@@ -316,8 +322,11 @@ function findDollarVariable({ text, place }: Word, field: Field): string | undef
     const hasVariableName = isUpperCase(name) || field.key === 'query';
     const isVariable = bracket !== undefined || (startsWord && hasVariableName);
     if (isVariable) {
-      const advice = literalDollarAdvice[field.key] ?? '';
-      return `has ${variable}, which is unknown; write its value${advice}`;
+      const advice = `write its value${literalDollarAdvice[field.key] ?? ''}`;
+      return [
+        `has ${variable}, which is unknown; ${advice}`,
+        `has a variable, which is unknown; ${advice}`,
+      ];
     }
   }
   return undefined;
@@ -331,13 +340,13 @@ const templateVariable =
  * Describes the first template in a request that asks for the node, such as `{{ .NodeID }}`. These
  * spellings also occur in ordinary text, so only names that begin with "node" count.
  */
-function findNodeTemplate({ text, place }: Word): string | undefined {
+function findNodeTemplate({ text, place }: Word): Mistake | undefined {
   if (place !== 'request') return undefined;
 
   for (const [template, templateName, encodedName] of text.matchAll(templateVariable)) {
     const name = templateName ?? encodedName ?? '';
     if (/^node/i.test(name) && isNameForNode(name)) {
-      return `has ${template}, which is not replaced; write $(NODE_NAME)`;
+      return [`has ${template}, which is not replaced; write $(NODE_NAME)`];
     }
   }
   return undefined;

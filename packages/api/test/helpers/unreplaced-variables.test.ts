@@ -135,7 +135,18 @@ describe('a variable of another tool', () => {
       'has $NODE_ID, which is not replaced; write $(NODE_NAME)',
     ],
   ])('is named in %j', (subject, detail) => {
-    expect(unreplacedVariables(subject)).toEqual([[Object.keys(subject)[0], detail]]);
+    const problems = unreplacedVariables(subject).map((problem) => problem.slice(0, 2));
+    expect(problems).toEqual([[Object.keys(subject)[0], detail]]);
+  });
+
+  it('is left out of the redacted detail if it is unknown', () => {
+    expect(unreplacedVariables({ url: 'https://a/$HIDDEN' })).toEqual([
+      [
+        'url',
+        'has $HIDDEN, which is unknown; write its value, or %24 for a $',
+        'has a variable, which is unknown; write its value, or %24 for a $',
+      ],
+    ]);
   });
 
   it.each([
