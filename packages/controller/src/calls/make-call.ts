@@ -169,7 +169,7 @@ function refuseUnreplacedVariables(action: PoolCall['action']): void {
   throw new CallFailure(`its ${field} ${detail}`);
 }
 
-/** Does the same for the address from a call's credentials, but does not quote the variable. */
+/** Does the same for the address from a call's credentials, which may contain a token. */
 function refuseUnreplacedVariablesInAddress(
   url: string | undefined,
   { notification }: PoolCall['action'],
@@ -177,11 +177,8 @@ function refuseUnreplacedVariablesInAddress(
   const [problem] = unreplacedVariables({ url, notification });
   if (problem === undefined) return;
 
-  // What looks like an unknown variable may be part of a token. So `has $ABC, which is unknown`
-  // becomes `has a variable, which is unknown`.
-  const [, detail] = problem;
-  const redacted = detail.replace(/(?<=^has ).*(?=, which is unknown)/, 'a variable');
-  throw new CallFailure(`the url of its credentials ${redacted}`);
+  const [, detail, redactedDetail = detail] = problem;
+  throw new CallFailure(`the url of its credentials ${redactedDetail}`);
 }
 
 /** Adds the target to a call that may use it. That takes a request, which most checks can skip. */
