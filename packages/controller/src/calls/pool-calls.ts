@@ -2,7 +2,7 @@
 import type { Clock, Logger } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/rollout';
 import { type Caller, type CallResult, makeCall } from './make-call.js';
-import { createNotifier, type Ending } from './notifications.js';
+import { type Ending, Notifier } from './notifications.js';
 import { type AnswerFacts, type Answers, type CallRunner, createCallRunner } from './runner.js';
 
 /**
@@ -43,7 +43,7 @@ const logMessages = {
 export function createPoolCalls(options: PoolCallOptions): PoolCalls {
   const { clock, log } = options;
   const runners = new Map<string, CallRunner>();
-  const notifier = createNotifier(clock, options.ending);
+  const notifier = new Notifier(clock, options.ending);
   let isStopped = false;
 
   function createRunner(pool: string): CallRunner {

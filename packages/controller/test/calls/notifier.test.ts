@@ -2,7 +2,7 @@ import { createManualClock, silentLogger } from '@gardener-inplace/kube-runtime'
 import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { describe, expect, it } from '@jest/globals';
 import type { CallResult } from '../../src/calls/make-call.js';
-import { createNotifier } from '../../src/calls/notifications.js';
+import { Notifier } from '../../src/calls/notifications.js';
 import { createPoolCalls } from '../../src/calls/pool-calls.js';
 import { checkOf, withSecret } from './call.js';
 
@@ -31,7 +31,7 @@ function start(answers: readonly (CallResult | 'hangs')[], endsWithRollout = fal
       observed.warnings.push(text);
     },
   };
-  const notifier = createNotifier(clock, endsWithRollout ? ending : undefined, clock);
+  const notifier = new Notifier(clock, endsWithRollout ? ending : undefined, clock);
   const seconds = (): number => clock.monotonic() / 1000;
 
   function send(text: string, chat = 'chat'): void {
