@@ -3,7 +3,7 @@ import type { Clock, Logger } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/rollout';
 import { type Caller, type CallResult, makeCall } from './make-call.js';
 import { type Ending, Notifier } from './notifications.js';
-import { type AnswerFacts, type Answers, type CallRunner, createCallRunner } from './runner.js';
+import { type AnswerFacts, type Answers, CallRunner } from './runner.js';
 
 /**
  * The checks and hooks of all pools of a loop. The methods are those of `CallRunner`, by the pool's
@@ -47,7 +47,7 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
   let isStopped = false;
 
   function createRunner(pool: string): CallRunner {
-    return createCallRunner({
+    return new CallRunner({
       clock,
       make: (call, signal) => make(pool, call, signal),
       notify: (call) => notify(pool, call),
@@ -67,7 +67,7 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
     const onEnd = ({ isOk, detail, output }: CallResult): void => {
       if (!isOk) options.onUndelivered(pool, call, detail);
       const at = new Date(clock.now()).toISOString();
-      report(pool, call, { isOk, detail, at }, { isNews: true, output });
+      report(pool, call, { isOk, detail, at }, { isWorthReporting: true, output });
     };
     notifier.send(destinationKey(call), (signal) => make(pool, call, signal), onEnd);
   }
@@ -75,7 +75,7 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
   function report(pool: string, call: Call, answer: CallAnswer, facts: AnswerFacts): void {
     const { kind, name, when, node } = call;
     options.count(pool, call, answer.isOk);
-    if (!facts.isNews) return;
+    if (!facts.isWorthReporting) return;
 
     const fields = { pool, [kind]: name, when, node, detail: answer.detail };
     if (answer.isOk) log.info(fields, logMessages[kind].passed);

@@ -3,27 +3,14 @@
 import { sameContent } from '@gardener-inplace/api/internal';
 import type { Clock, Timer } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/rollout';
+import { type Batch, Jobs } from './jobs.js';
 import type { CallResult } from './make-call.js';
-import { buildRequestKey } from './variables.js';
+import { ScheduledCall } from './scheduled-call.js';
 
 /** The latest result of each check and hook, by the id of its call. */
 export type Answers = Readonly<Record<string, CallAnswer>>;
 
-/** Makes the calls of one pool. All that it remembers is safe to lose. */
-export interface CallRunner {
-  /** Returns the latest results, for the next plan. */
-  answers(): Answers;
-  /**
-   * Starts the calls of a plan that are due. Call it once the plan's record is stored.
-   *
-   * @param plannedWith the results that the plan was made with.
-   */
-  follow(calls: readonly Call[], plannedWith: Answers): void;
-  /** Aborts all calls for good. Resolves when they have ended. */
-  stop(): Promise<void>;
-}
-
-export interface RunnerOptions {
+interface RunnerOptions {
   readonly clock: Clock;
   /** Makes one call. It never rejects. */
   readonly make: (call: Call, signal: AbortSignal) => Promise<CallResult>;
@@ -37,191 +24,117 @@ export interface RunnerOptions {
 
 export interface AnswerFacts {
   /** False for a check that has the same result as before, or that passes from the start. */
-  readonly isNews: boolean;
+  readonly isWorthReporting: boolean;
   /** The end of what a failed command has printed. */
   readonly output: string | undefined;
 }
 
-/** The state of a call that a plan has listed. */
-interface Entry {
-  call: Call;
-  answer?: CallAnswer;
-  /**
-   * When to make the call next, by the monotonic clock. Infinity while it is being made, and after
-   * a hook has succeeded.
-   */
-  dueAt: number;
-  consecutiveFailures: number;
-}
-
-/** Calls that send the same request. Only the first is made, and all get its result. */
-type Batch = readonly [Entry, ...Entry[]];
-
-/** One running request or process. */
-interface Job {
-  readonly batch: Batch;
-  readonly aborting: AbortController;
-  readonly ended: Promise<void>;
-}
-
-/** Checks are repeated at this interval. The backoff of a failed hook starts with it too. */
-const repeatMilliseconds = 10_000;
-const maxHookBackoffMilliseconds = 5 * 60_000;
-/** This limit is per pool, so that a server that hangs keeps no other pool waiting. */
-const maxConcurrentChecks = 16;
-
-/** Creates the runner of one pool. Checks run concurrently, and hooks one at a time. */
-export function createCallRunner(options: RunnerOptions): CallRunner {
-  const { clock, make, notify, enqueue, onAnswer } = options;
+/** Makes the calls of one pool. All that it remembers is safe to lose. */
+export class CallRunner {
   /** The calls of the latest plan, by id. */
-  let entries = new Map<string, Entry>();
-  const jobs = new Set<Job>();
+  private calls = new Map<string, ScheduledCall>();
+  private readonly jobs: Jobs;
+  /** Asks for a plan when the next call is due. */
+  private timer: Timer | undefined;
+  private isStopped = false;
+
+  constructor(private readonly options: RunnerOptions) {
+    this.jobs = new Jobs({
+      make: options.make,
+      isInLatestPlan: (scheduled) => this.isInLatestPlan(scheduled),
+      onResult: (batch, result) => this.storeResult(batch, result),
+    });
+  }
+
   /**
-   * The checks that wait for their turn, by request. A check never joins a running request, because
-   * the response may show an earlier state.
+   * Starts the calls of a plan that are due. Call it once the plan's record is stored.
+   *
+   * @param plannedWith the results that the plan was made with.
    */
-  const queuedChecks = new Map<string, Batch>();
-  let timer: Timer | undefined;
-  let isStopped = false;
-
-  const isInLatestPlan = (entry: Entry): boolean => entries.get(entry.call.id) === entry;
-  const runningJobs = (kind: Call['kind']): readonly Job[] =>
-    [...jobs].filter(({ batch }) => batch[0].call.kind === kind);
-
-  function follow(calls: readonly Call[], plannedWith: Answers): void {
-    if (isStopped) return;
-    entries = new Map(calls.map((call) => [call.id, updateOrCreateEntry(call)]));
-    abortObsoleteChecks();
+  follow(calls: readonly Call[], plannedWith: Answers): void {
+    if (this.isStopped) return;
+    const { clock, enqueue } = this.options;
+    this.calls = new Map(calls.map((call) => [call.id, this.schedule(call)]));
+    this.jobs.abortObsoleteChecks();
 
     const now = clock.monotonic();
     let nextDueAt = Infinity;
-    for (const entry of entries.values()) {
-      if (entry.dueAt > now) nextDueAt = Math.min(nextDueAt, entry.dueAt);
-      else if (!hasUnrecordedAnswer(entry, plannedWith)) dispatch(entry);
+    for (const scheduled of this.calls.values()) {
+      if (scheduled.dueAt > now) nextDueAt = Math.min(nextDueAt, scheduled.dueAt);
+      else if (!hasUnrecordedAnswer(scheduled, plannedWith)) this.dispatch(scheduled);
     }
-    startQueuedChecks();
+    this.jobs.startQueuedChecks();
 
-    timer?.cancel();
-    timer = nextDueAt === Infinity ? undefined : clock.startTimer(nextDueAt - now, enqueue);
+    this.timer?.cancel();
+    this.timer = nextDueAt === Infinity ? undefined : clock.startTimer(nextDueAt - now, enqueue);
   }
 
-  function updateOrCreateEntry(call: Call): Entry {
-    const entry = entries.get(call.id);
-    // A program that embeds the controller may change its policy while a call is listed.
-    if (entry === undefined || !sameContent(entry.call.action, call.action)) {
-      return { call, dueAt: -Infinity, consecutiveFailures: 0 };
-    }
-    entry.call = call;
-    return entry;
-  }
-
-  /** Aborts the checks that the plan no longer lists. A hook has effects, so it may finish. */
-  function abortObsoleteChecks(): void {
-    for (const job of runningJobs('check')) {
-      if (!job.batch.some(isInLatestPlan)) job.aborting.abort();
-    }
-  }
-
-  function dispatch(entry: Entry): void {
-    if (entry.call.kind === 'check') queueCheck(entry);
-    else if (entry.call.action.notification === true) sendNotification(entry);
-    else startHookIfIdle(entry);
-  }
-
-  function queueCheck(entry: Entry): void {
-    entry.dueAt = Infinity;
-    const key = buildRequestKey(entry.call);
-    const sameRequest = queuedChecks.get(key) ?? [];
-    queuedChecks.set(key, [entry, ...sameRequest.filter(isInLatestPlan)]);
-  }
-
-  /** Hands a notification over. It passes at once, because no update waits for its delivery. */
-  function sendNotification(entry: Entry): void {
-    entry.dueAt = Infinity;
-    entry.answer = { isOk: true, detail: 'is being sent', at: new Date(clock.now()).toISOString() };
-    notify(entry.call);
-    enqueue();
-  }
-
-  function startHookIfIdle(entry: Entry): void {
-    if (runningJobs('hook').length > 0) return;
-    entry.dueAt = Infinity;
-    startJob([entry]);
-  }
-
-  function startQueuedChecks(): void {
-    for (const [key, batch] of queuedChecks) {
-      if (runningJobs('check').length >= maxConcurrentChecks) return;
-      queuedChecks.delete(key);
-      if (batch.some(isInLatestPlan)) startJob(batch);
-    }
-  }
-
-  function startJob(batch: Batch): void {
-    const aborting = new AbortController();
-    const ended = make(batch[0].call, aborting.signal).then((result) => finishJob(job, result));
-    const job: Job = { batch, aborting, ended };
-    jobs.add(job);
-  }
-
-  function finishJob(job: Job, { isOk, detail, output }: CallResult): void {
-    jobs.delete(job);
-    if (isStopped) return;
-    startQueuedChecks();
-    if (job.aborting.signal.aborted) return;
-
-    const at = new Date(clock.now()).toISOString();
-    const now = clock.monotonic();
-    for (const entry of job.batch) {
-      const answer = { isOk, detail, at };
-      const facts = { isNews: isNews(entry, answer), output };
-      storeAnswer(entry, answer, now);
-      if (entry.call.kind === 'hook' || isInLatestPlan(entry)) onAnswer(entry.call, answer, facts);
-    }
-    enqueue();
-  }
-
-  function answers(): Answers {
+  /** Returns the latest results, for the next plan. */
+  answers(): Answers {
     const byId: Record<string, CallAnswer> = {};
-    for (const [id, { answer }] of entries) {
+    for (const [id, { answer }] of this.calls) {
       if (answer !== undefined) byId[id] = answer;
     }
     return byId;
   }
 
-  async function stop(): Promise<void> {
-    isStopped = true;
-    timer?.cancel();
-    for (const { aborting } of jobs) aborting.abort();
-    await Promise.all([...jobs].map(({ ended }) => ended));
+  /** Aborts all calls for good. Resolves when they have ended. */
+  async stop(): Promise<void> {
+    this.isStopped = true;
+    this.timer?.cancel();
+    await this.jobs.stop();
   }
 
-  return { answers, follow, stop };
+  /** Keeps the result and the schedule of a call that the previous plan has listed too. */
+  private schedule(call: Call): ScheduledCall {
+    const scheduled = this.calls.get(call.id);
+    // A program that embeds the controller may change its policy while a call is listed.
+    if (scheduled === undefined || !sameContent(scheduled.call.action, call.action)) {
+      return new ScheduledCall(call);
+    }
+    scheduled.call = call;
+    return scheduled;
+  }
+
+  private dispatch(scheduled: ScheduledCall): void {
+    const { kind, action } = scheduled.call;
+    if (kind === 'check') this.jobs.queueCheck(scheduled);
+    else if (action.notification === true) this.sendNotification(scheduled);
+    else this.jobs.startHookIfIdle(scheduled);
+  }
+
+  /** Hands a notification over. It passes at once, because no update waits for its delivery. */
+  private sendNotification(notification: ScheduledCall): void {
+    const { clock, notify, enqueue } = this.options;
+    const at = new Date(clock.now()).toISOString();
+    notification.finish({ isOk: true, detail: 'is being sent', at }, clock.monotonic());
+    notify(notification.call);
+    enqueue();
+  }
+
+  private storeResult(batch: Batch, { isOk, detail, output }: CallResult): void {
+    const { clock, onAnswer, enqueue } = this.options;
+    const at = new Date(clock.now()).toISOString();
+    const now = clock.monotonic();
+    for (const scheduled of batch) {
+      const { call } = scheduled;
+      const answer = { isOk, detail, at };
+      const facts = { isWorthReporting: scheduled.isWorthReporting(answer), output };
+      scheduled.finish(answer, now);
+      if (call.kind === 'hook' || this.isInLatestPlan(scheduled)) onAnswer(call, answer, facts);
+    }
+    enqueue();
+  }
+
+  private isInLatestPlan(scheduled: ScheduledCall): boolean {
+    return this.calls.get(scheduled.call.id) === scheduled;
+  }
 }
 
 /**
  * Whether a call has a result that the plan has not seen, and so is not in the record yet.
  * Repeating the call would replace that result, and a failure might go unnoticed.
  */
-function hasUnrecordedAnswer({ call, answer }: Entry, plannedWith: Answers): boolean {
+function hasUnrecordedAnswer({ call, answer }: ScheduledCall, plannedWith: Answers): boolean {
   return answer !== undefined && plannedWith[call.id] !== answer;
-}
-
-function isNews({ call, answer: previous }: Entry, answer: CallAnswer): boolean {
-  if (call.kind === 'hook') return true;
-  if (answer.isOk) return previous?.isOk === false;
-  return previous?.detail !== answer.detail;
-}
-
-function storeAnswer(entry: Entry, answer: CallAnswer, now: number): void {
-  entry.answer = answer;
-  entry.dueAt = now + delayUntilRepeat(entry, answer);
-  entry.consecutiveFailures = answer.isOk ? 0 : entry.consecutiveFailures + 1;
-}
-
-/** A check is repeated as long as plans list it. A hook is repeated only until it succeeds. */
-function delayUntilRepeat({ call, consecutiveFailures }: Entry, { isOk }: CallAnswer): number {
-  if (call.kind === 'check') return repeatMilliseconds;
-  if (isOk) return Infinity;
-  return Math.min(maxHookBackoffMilliseconds, repeatMilliseconds * 2 ** consecutiveFailures);
 }

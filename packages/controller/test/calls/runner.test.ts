@@ -1,7 +1,7 @@
 import { createManualClock } from '@gardener-inplace/kube-runtime';
 import type { Call } from '@gardener-inplace/rollout';
 import { expect, it } from '@jest/globals';
-import { createCallRunner } from '../../src/calls/runner.js';
+import { CallRunner } from '../../src/calls/runner.js';
 import { checkOf } from './call.js';
 
 const check = (node: string, url = 'https://checks.invalid/$(NODE)'): Call =>
@@ -17,14 +17,14 @@ function start() {
     readonly end: (isOk: boolean, detail?: string) => Promise<void>;
   }[] = [];
   const observed = { plansAsked: 0, news: [] as string[] };
-  const runner = createCallRunner({
+  const runner = new CallRunner({
     notify: () => undefined,
     clock,
     enqueue: () => {
       observed.plansAsked += 1;
     },
-    onAnswer: ({ id }, { detail }, { isNews }) => {
-      if (isNews) observed.news.push(`${id} ${detail}`);
+    onAnswer: ({ id }, { detail }, { isWorthReporting }) => {
+      if (isWorthReporting) observed.news.push(`${id} ${detail}`);
     },
     make: ({ id }, signal) =>
       new Promise((resolve) => {
