@@ -39,64 +39,77 @@ const logMessages = {
   hook: { failed: 'Hook failed', passed: 'Hook called' },
 } as const;
 
-/** Creates a runner for each pool that has calls. All pools share one notifier. */
 export function createPoolCalls(options: PoolCallOptions): PoolCalls {
-  const { clock, log } = options;
-  const runners = new Map<string, CallRunner>();
-  const notifier = new Notifier(clock, options.ending);
-  let isStopped = false;
+  const runners = new PoolRunners(options);
+  return {
+    answers: (pool) => runners.answers(pool),
+    follow: (pool, calls, plannedWith) => runners.follow(pool, calls, plannedWith),
+    stop: () => runners.stop(),
+  };
+}
 
-  function createRunner(pool: string): CallRunner {
+/** Has a runner for each pool that has had calls. All pools share one notifier. */
+class PoolRunners implements PoolCalls {
+  private readonly runners = new Map<string, CallRunner>();
+  private readonly notifier: Notifier;
+  private isStopped = false;
+
+  constructor(private readonly options: PoolCallOptions) {
+    this.notifier = new Notifier(options.clock, options.ending);
+  }
+
+  follow(pool: string, calls: readonly Call[], plannedWith: Answers): void {
+    const needsRunner = calls.length > 0 && !this.runners.has(pool);
+    if (needsRunner && !this.isStopped) this.runners.set(pool, this.createRunner(pool));
+    this.runners.get(pool)?.follow(calls, plannedWith);
+  }
+
+  answers(pool: string): Answers {
+    return this.runners.get(pool)?.answers() ?? {};
+  }
+
+  async stop(): Promise<void> {
+    this.isStopped = true;
+    await Promise.all([this.notifier, ...this.runners.values()].map((each) => each.stop()));
+  }
+
+  private createRunner(pool: string): CallRunner {
     return new CallRunner({
-      clock,
-      make: (call, signal) => make(pool, call, signal),
-      notify: (call) => notify(pool, call),
-      onAnswer: (call, answer, facts) => report(pool, call, answer, facts),
-      enqueue: () => options.enqueue(pool),
+      clock: this.options.clock,
+      make: (call, signal) => this.make(pool, call, signal),
+      notify: (call) => this.notify(pool, call),
+      onAnswer: (call, answer, facts) => this.report(pool, call, answer, facts),
+      enqueue: () => this.options.enqueue(pool),
     });
   }
 
-  function make(pool: string, call: Call, signal: AbortSignal): Promise<CallResult> {
+  private make(pool: string, call: Call, signal: AbortSignal): Promise<CallResult> {
     // The key of a pool with Machines is `namespace/name`. Other keys are just the name.
     const poolName = pool.slice(pool.indexOf('/') + 1);
-    const caller = { ...options, describeTarget: () => options.describeTarget(pool) };
+    const caller = { ...this.options, describeTarget: () => this.options.describeTarget(pool) };
     return makeCall({ ...call, pool: poolName }, caller, signal);
   }
 
-  function notify(pool: string, call: Call): void {
+  private notify(pool: string, call: Call): void {
     const onEnd = ({ isOk, detail, output }: CallResult): void => {
-      if (!isOk) options.onUndelivered(pool, call, detail);
-      const at = new Date(clock.now()).toISOString();
-      report(pool, call, { isOk, detail, at }, { isWorthReporting: true, output });
+      if (!isOk) this.options.onUndelivered(pool, call, detail);
+      const at = new Date(this.options.clock.now()).toISOString();
+      this.report(pool, call, { isOk, detail, at }, { isWorthReporting: true, output });
     };
-    notifier.send(destinationKey(call), (signal) => make(pool, call, signal), onEnd);
+    this.notifier.send(destinationKey(call), (signal) => this.make(pool, call, signal), onEnd);
   }
 
-  function report(pool: string, call: Call, answer: CallAnswer, facts: AnswerFacts): void {
+  private report(pool: string, call: Call, answer: CallAnswer, facts: AnswerFacts): void {
+    const { log, count, onAnswer } = this.options;
     const { kind, name, when, node } = call;
-    options.count(pool, call, answer.isOk);
+    count(pool, call, answer.isOk);
     if (!facts.isWorthReporting) return;
 
     const fields = { pool, [kind]: name, when, node, detail: answer.detail };
     if (answer.isOk) log.info(fields, logMessages[kind].passed);
     else log.warn(fields, logMessages[kind].failed);
-    options.onAnswer?.(call, answer, facts.output);
+    onAnswer?.(call, answer, facts.output);
   }
-
-  return {
-    answers: (pool) => runners.get(pool)?.answers() ?? {},
-
-    follow(pool, calls, plannedWith) {
-      const needsRunner = calls.length > 0 && !runners.has(pool);
-      if (needsRunner && !isStopped) runners.set(pool, createRunner(pool));
-      runners.get(pool)?.follow(calls, plannedWith);
-    },
-
-    async stop() {
-      isStopped = true;
-      await Promise.all([notifier, ...runners.values()].map((each) => each.stop()));
-    },
-  };
 }
 
 /**
