@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { type Clock, KubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import { createAgentSecrets } from '../src/machines/agent-secrets.js';
+import { AgentChecksums } from '../src/machines/agent-secrets.js';
 
 /** At that second the server has a Secret with that checksum, or answers with that code. */
 type Look = readonly [second: number, answer: string | number];
@@ -17,7 +17,7 @@ async function lookAt(looks: readonly Look[]) {
   };
   let warnings = 0;
   const clock = { monotonic: () => second * 1000 } as Clock;
-  const secrets = createAgentSecrets(
+  const secrets = new AgentChecksums(
     { get } as unknown as KubeClient,
     {
       warn: () => {
@@ -29,7 +29,7 @@ async function lookAt(looks: readonly Look[]) {
   const checksums: (string | undefined)[] = [];
   for ([second, answer] of looks) {
     checksums.push(
-      await secrets.readChecksum(
+      await secrets.read(
         { namespace: 'kube-system', name: 'workers' },
         new AbortController().signal,
       ),

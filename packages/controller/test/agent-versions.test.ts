@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { silentLogger, systemClock } from '@gardener-inplace/kube-runtime';
+import { systemClock } from '@gardener-inplace/kube-runtime';
 import { expect, it } from '@jest/globals';
-import { createAgentSecrets } from '../src/machines/agent-secrets.js';
+import { AgentVersions } from '../src/machines/agent-secrets.js';
 
 const secret = {
   metadata: { annotations: { [marks.secretChecksum]: 'current' } },
@@ -25,14 +25,14 @@ it.each([
   async (_, applied, labels, expected) => {
     let minutes = 0;
     const clock = { ...systemClock, monotonic: () => minutes * 60_000 };
-    const secrets = createAgentSecrets({ get: async () => secret as never }, silentLogger, clock);
+    const secrets = new AgentVersions({ get: async () => secret as never }, clock);
     const node: Node = {
       metadata: { name: 'a', labels, annotations: { [marks.appliedChecksum]: applied } },
     };
     const versions = [];
     for (minutes of [0, 9, 10]) {
       versions.push(
-        await secrets.readVersions({ namespace: 'kube-system', name: 'agents' }, [node]),
+        await secrets.read({ namespace: 'kube-system', name: 'agents' }, [node]),
       );
     }
     expect(versions).toEqual(expected);

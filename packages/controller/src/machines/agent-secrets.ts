@@ -15,22 +15,9 @@ import {
   type KubeClient,
   type Logger,
   type ObjectReference,
-  systemClock,
 } from '@gardener-inplace/kube-runtime';
 import { parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
 import { decodeNode } from '@gardener-inplace/node-state';
-
-/** Reads the agents' Secrets. It keeps only their checksums, never their data. */
-export interface AgentSecrets {
-  /** Reads the checksum of the configuration. Undefined if the Secret is unreadable or has none. */
-  readChecksum(secret: ObjectReference, signal: AbortSignal): Promise<string | undefined>;
-  /**
-   * Reads what the agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. Undefined while
-   * the Secret may still be that of the previous template, because a node that waits for its update
-   * has already applied it. It rejects if the Secret cannot be read.
-   */
-  readVersions(secret: ObjectReference, nodes: readonly Node[]): Promise<string | undefined>;
-}
 
 interface ChecksumRead {
   readonly checksum: string | undefined;
@@ -59,34 +46,34 @@ const slowRetryMilliseconds = 60_000;
  */
 const configurationLagMilliseconds = 10 * 60_000;
 
-export function createAgentSecrets(
-  target: Pick<KubeClient, 'get'>,
-  log: Pick<Logger, 'warn'>,
-  clock: Clock = systemClock,
-): AgentSecrets {
-  const cachedChecksums = new Map<string, CachedChecksum>();
-  const unchangedChecksums = new Map<string, UnchangedChecksum>();
-  const secretsWarnedAbout = new Set<string>();
+/** Reads and caches the checksums of the agents' configurations. It never keeps a Secret's data. */
+export class AgentChecksums {
+  private readonly cache = new Map<string, CachedChecksum>();
+  private readonly secretsWarnedAbout = new Set<string>();
 
-  async function readChecksum(
-    reference: ObjectReference,
-    signal: AbortSignal,
-  ): Promise<string | undefined> {
+  constructor(
+    private readonly target: Pick<KubeClient, 'get'>,
+    private readonly log: Pick<Logger, 'warn'>,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Resolves with undefined if the Secret is unreadable or has no checksum. */
+  async read(reference: ObjectReference, signal: AbortSignal): Promise<string | undefined> {
     const key = secretKeyOf(reference);
-    const cached = cachedChecksums.get(key);
-    if (cached !== undefined && clock.monotonic() < cached.expiresAt) return cached.checksum;
+    const cached = this.cache.get(key);
+    if (cached !== undefined && this.clock.monotonic() < cached.expiresAt) return cached.checksum;
 
-    const { checksum, cacheMilliseconds } = await fetchChecksum(reference, signal);
-    cachedChecksums.set(key, { checksum, expiresAt: clock.monotonic() + cacheMilliseconds });
+    const { checksum, cacheMilliseconds } = await this.fetch(reference, signal);
+    this.cache.set(key, { checksum, expiresAt: this.clock.monotonic() + cacheMilliseconds });
     return checksum;
   }
 
-  async function fetchChecksum(
+  private async fetch(
     reference: ObjectReference,
     signal: AbortSignal,
   ): Promise<ChecksumRead> {
     try {
-      const secret = await target.get<Secret>(resources.secrets, reference, { signal });
+      const secret = await this.target.get<Secret>(resources.secrets, reference, { signal });
       const checksum = checksumOf(secret);
       if (checksum === undefined) return { checksum, cacheMilliseconds: slowRetryMilliseconds };
       return { checksum, cacheMilliseconds: checksumCacheMilliseconds };
@@ -97,42 +84,52 @@ export function createAgentSecrets(
       const isTransient = error.code === 0 || error.code === 429 || error.code >= 500;
       if (isTransient) return { checksum: undefined, cacheMilliseconds: checksumCacheMilliseconds };
 
-      warnOnce(secretKeyOf(reference), error);
+      this.warnOnce(secretKeyOf(reference), error);
       return { checksum: undefined, cacheMilliseconds: slowRetryMilliseconds };
     }
   }
 
-  function warnOnce(secret: string, err: unknown): void {
-    if (secretsWarnedAbout.has(secret)) return;
-    log.warn(
+  private warnOnce(secret: string, err: unknown): void {
+    if (this.secretsWarnedAbout.has(secret)) return;
+    this.log.warn(
       { err, secret },
       "Secret of a pool's node agents can't be read: updates by Gardener's own agent stay unconfirmed; allow the controller to get it",
     );
-    secretsWarnedAbout.add(secret);
+    this.secretsWarnedAbout.add(secret);
   }
+}
 
-  async function readVersions(
-    reference: ObjectReference,
-    nodes: readonly Node[],
-  ): Promise<string | undefined> {
-    const secret = await target.get<Secret>(resources.secrets, reference);
+/** Reads what the agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. */
+export class AgentVersions {
+  /** By the name of the Secret. */
+  private readonly unchangedChecksums = new Map<string, UnchangedChecksum>();
+
+  constructor(
+    private readonly target: Pick<KubeClient, 'get'>,
+    private readonly clock: Clock,
+  ) {}
+
+  /**
+   * Resolves with undefined while the Secret may still be that of the previous template, because a
+   * node that waits for its update has already applied it. Rejects if the Secret cannot be read.
+   */
+  async read(reference: ObjectReference, nodes: readonly Node[]): Promise<string | undefined> {
+    const secret = await this.target.get<Secret>(resources.secrets, reference);
     const checksum = checksumOf(secret);
     const isUnchanged =
       checksum !== undefined && nodes.some((node) => isCandidateWithChecksum(node, checksum));
     if (!isUnchanged) {
-      unchangedChecksums.delete(reference.name);
+      this.unchangedChecksums.delete(reference.name);
       return parseVersions(secret);
     }
 
-    const previous = unchangedChecksums.get(reference.name);
-    const since = previous?.checksum === checksum ? previous.since : clock.monotonic();
-    unchangedChecksums.set(reference.name, { checksum, since });
+    const previous = this.unchangedChecksums.get(reference.name);
+    const since = previous?.checksum === checksum ? previous.since : this.clock.monotonic();
+    this.unchangedChecksums.set(reference.name, { checksum, since });
 
-    const mayStillChange = clock.monotonic() - since < configurationLagMilliseconds;
+    const mayStillChange = this.clock.monotonic() - since < configurationLagMilliseconds;
     return mayStillChange ? undefined : parseVersions(secret);
   }
-
-  return { readChecksum, readVersions };
 }
 
 function secretKeyOf({ namespace, name }: ObjectReference): string {

@@ -34,7 +34,7 @@ import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { deletionWarnings, namespaceWarnings } from '../loop/pool-status.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
-import { createAgentSecrets } from './agent-secrets.js';
+import { AgentChecksums, AgentVersions } from './agent-secrets.js';
 import { type Caches, index, orphanedSetsKey } from './caches.js';
 import { createControlPlaneTurns, type Turn } from './control-plane-turn.js';
 import { followMachines, poolsOfNode } from './enqueue.js';
@@ -79,7 +79,8 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
   const { target, log, clock } = loop;
   const { caches, kubernetesVersion } = options;
   const readShootInfo = createShootInfoReader(target, log, clock);
-  const agentSecrets = createAgentSecrets(target, log, clock);
+  const checksums = new AgentChecksums(target, log, clock);
+  const versions = new AgentVersions(target, clock);
   const statusPace = createStatusPace(clock);
   const beginTurn = createControlPlaneTurns();
   /** The pools that are being reconciled or wait for something. */
@@ -111,7 +112,7 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
 
     const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
     const checksum =
-      secret === undefined ? undefined : await agentSecrets.readChecksum(secret, signal);
+      secret === undefined ? undefined : await checksums.read(secret, signal);
     const pool = readSnapshot({
       ...objects,
       shootInfo,
@@ -224,7 +225,7 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
     if (secret === undefined) return undefined;
 
     const { nodes } = readSnapshot(objects).snapshot;
-    return agentSecrets.readVersions(secret, nodes).catch(() => undefined);
+    return versions.read(secret, nodes).catch(() => undefined);
   }
 
   return {
