@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import type { Clock } from '@gardener-inplace/kube-runtime';
 import type { Decision } from '@gardener-inplace/rollout';
-import { createStatusPace } from '../src/machines/status-pace.js';
+import { StatusPace } from '../src/machines/status-pace.js';
 
 const status: Decision = { kind: 'status', subject: 'MachineSet/a', why: '', writes: [] };
 const otherStatus: Decision = { ...status, subject: 'MachineSet/b' };
@@ -42,7 +42,7 @@ it.each([
   },
 ])('$title', ({ now, wasApplied, decisions, expected }) => {
   let time = 0;
-  const pace = createStatusPace({ monotonic: () => time } as Clock);
+  const pace = new StatusPace({ monotonic: () => time } as Clock);
   pace.selectDue([status]);
 
   time = now;

@@ -30,7 +30,7 @@ import type { Loop } from '../loop/loop.js';
 import { namespaceWarnings, workOf } from '../loop/pool-status.js';
 import { collectPoolWorkloads } from '../loop/workloads.js';
 import { interruptedStatus } from './interrupted-status.js';
-import { createStatusWriter } from './status-writer.js';
+import { StatusWriter } from './status-writer.js';
 
 /** The planner's input as this driver builds it, with plain nodes and pods and with a review. */
 interface CachedSnapshot extends InPlacePoolSnapshot {
@@ -55,7 +55,7 @@ export function createInPlacePoolDriver(
   namespace: string,
 ): LoopDriver {
   const { target, caches, clock } = loop;
-  const statusWriter = createStatusWriter(clock, poolCache);
+  const statusWriter = new StatusWriter(clock, poolCache);
 
   // Pools depend on each other through `after`, shared nodes and the control plane.
   follow(poolCache, loop.enqueue, {

@@ -7,16 +7,6 @@ import type { Clock, Informer } from '@gardener-inplace/kube-runtime';
 import type { Step } from '../loop/driver.js';
 import { isConditionTrue } from './interrupted-status.js';
 
-/** Paces the status writes of all pools. Its state is safe to lose. */
-interface StatusWriter {
-  /** Plans the write of a new status. It must come before all other writes of a plan. */
-  plan(pool: InPlacePool, status: InPlacePoolStatus): StatusWrite;
-  /** Whether the cache has yet to show what was written to any of the pools. */
-  isCacheBehind(): boolean;
-  /** Drops the state of a deleted pool. */
-  forget(name: string): void;
-}
-
 interface StatusWrite {
   /** One step if the write is due, and otherwise none. */
   readonly steps: readonly Step[];
@@ -39,16 +29,24 @@ const minIntervalMilliseconds = 15_000;
 /** After this long, the cache is trusted again even if it has not shown a write. */
 const cacheLagTimeoutMilliseconds = 10_000;
 
-export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>): StatusWriter {
-  const lastWrites = new Map<string, LastWrite>();
+/** Paces the status writes of all pools. Its state is safe to lose. */
+export class StatusWriter {
+  /** By the name of the pool. */
+  private readonly lastWrites = new Map<string, LastWrite>();
 
-  function plan(pool: InPlacePool, status: InPlacePoolStatus): StatusWrite {
+  constructor(
+    private readonly clock: Clock,
+    private readonly cache: Informer<InPlacePool>,
+  ) {}
+
+  /** Plans the write of a new status. It must come before all other writes of a plan. */
+  plan(pool: InPlacePool, status: InPlacePoolStatus): StatusWrite {
     if (sameContent(status, pool.status)) return { steps: [], dueInMilliseconds: Infinity };
 
     const name = nameOf(pool);
     const isUrgent = serializeUrgentFields(status) !== serializeUrgentFields(pool.status);
-    const lastWriteAt = lastWrites.get(name)?.at ?? -Infinity;
-    const wait = isUrgent ? 0 : lastWriteAt + minIntervalMilliseconds - clock.monotonic();
+    const lastWriteAt = this.lastWrites.get(name)?.at ?? -Infinity;
+    const wait = isUrgent ? 0 : lastWriteAt + minIntervalMilliseconds - this.clock.monotonic();
     if (wait > 0) return { steps: [], dueInMilliseconds: wait };
 
     const step: Step = {
@@ -58,26 +56,26 @@ export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>): 
       writes: [buildStatusPatch(pool, status)],
       isRequired: isUrgent,
       isRecord: isUrgent,
-      onApplied() {
+      onApplied: () => {
         const replacedVersion = pool.metadata?.resourceVersion;
-        lastWrites.set(name, { at: clock.monotonic(), replacedVersion });
+        this.lastWrites.set(name, { at: this.clock.monotonic(), replacedVersion });
       },
     };
     return { steps: [step], dueInMilliseconds: Infinity };
   }
 
-  function isMissingFromCache(name: string, { at, replacedVersion }: LastWrite): boolean {
-    const hasOldVersion = cache.get(name)?.metadata?.resourceVersion === replacedVersion;
-    return hasOldVersion && clock.monotonic() < at + cacheLagTimeoutMilliseconds;
+  /** Whether the cache has yet to show what was written to any of the pools. */
+  isCacheBehind(): boolean {
+    return [...this.lastWrites].some(([name, { at, replacedVersion }]) => {
+      const hasOldVersion = this.cache.get(name)?.metadata?.resourceVersion === replacedVersion;
+      return hasOldVersion && this.clock.monotonic() < at + cacheLagTimeoutMilliseconds;
+    });
   }
 
-  return {
-    plan,
-    isCacheBehind: () => [...lastWrites].some(([name, write]) => isMissingFromCache(name, write)),
-    forget(name) {
-      lastWrites.delete(name);
-    },
-  };
+  /** Drops the state of a deleted pool. */
+  forget(name: string): void {
+    this.lastWrites.delete(name);
+  }
 }
 
 /** Serializes what the next plans, other pools, `kubectl wait` and deployment tools act on. */

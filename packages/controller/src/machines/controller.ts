@@ -27,7 +27,7 @@ import {
   createCompetingControllerGuard,
   type CompetingControllerGuard,
 } from './competing-controller.js';
-import { createUnmanagedReporter } from './unmanaged-pools.js';
+import { UnmanagedReporter } from './unmanaged-pools.js';
 
 /** The clusters and the namespace that `runPoolController` works on, and how it rolls out pools. */
 export interface ControllerOptions {
@@ -168,7 +168,7 @@ export async function runPoolController(
     kubernetesVersion,
     readPolicy,
     isMachineControllerRunning: guard.isMachineControllerRunning,
-    reportUnmanaged: createUnmanagedReporter(caches, { log, clock, recorder, metrics }),
+    unmanagedReporter: new UnmanagedReporter(caches, { log, clock, recorder, metrics }),
     onDecision: options.onDecision,
   });
 

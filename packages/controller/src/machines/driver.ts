@@ -39,7 +39,8 @@ import { type Caches, index, orphanedSetsKey } from './caches.js';
 import { createControlPlaneTurns, type Turn } from './control-plane-turn.js';
 import { followMachines, poolsOfNode } from './enqueue.js';
 import { buildPoolSnapshot, type PoolObjects } from './snapshot.js';
-import { createStatusPace } from './status-pace.js';
+import { StatusPace } from './status-pace.js';
+import type { UnmanagedReporter } from './unmanaged-pools.js';
 
 interface MachineDriverOptions {
   readonly caches: Caches;
@@ -48,11 +49,7 @@ interface MachineDriverOptions {
   /** If set, nodes whose drain would leave a pod unschedulable are skipped. */
   readonly kubernetesVersion: string | undefined;
   readonly isMachineControllerRunning: () => boolean;
-  /**
-   * Reports the deployments of a pool that have another strategy. Returns the milliseconds until
-   * the next report, if one is needed.
-   */
-  readonly reportUnmanaged: (poolKey: string) => number | undefined;
+  readonly unmanagedReporter: UnmanagedReporter;
   readonly onDecision: ((pool: string, decision: Decision) => void) | undefined;
 }
 
@@ -81,7 +78,7 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
   const readShootInfo = createShootInfoReader(target, log, clock);
   const checksums = new AgentChecksums(target, log, clock);
   const versions = new AgentVersions(target, clock);
-  const statusPace = createStatusPace(clock);
+  const statusPace = new StatusPace(clock);
   const beginTurn = createControlPlaneTurns();
   /** The pools that are being reconciled or wait for something. */
   const activePools = new Set<string>();
@@ -92,7 +89,7 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
     const { signal } = pass;
     activePools.add(key);
     const turn = beginTurn(key);
-    const nextReportDelay = options.reportUnmanaged(key);
+    const nextReportDelay = options.unmanagedReporter.report(key);
     const { policy, error } = tryReadPolicy(key);
     const shootInfo = policy.window === 'shoot' ? await readShootInfo(signal) : undefined;
 

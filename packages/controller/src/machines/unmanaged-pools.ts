@@ -20,36 +20,42 @@ interface LastReport {
   readonly at: number;
 }
 
-/**
- * Returns the function that reports the unmanaged deployments of a pool. That function takes the
- * pool's key in the work queue, `NAMESPACE/POOL`. It returns the milliseconds after which to call
- * it again, or undefined if there is nothing to report.
- */
-export function createUnmanagedReporter(
-  caches: Caches,
-  reporters: Reporters,
-): (poolKey: string) => number | undefined {
-  const { clock, metrics } = reporters;
-  const gauge = metrics?.gauge(
-    'gardener_inplace_unmanaged_deployments',
-    'MachineDeployments that nothing scales, repairs or updates, because their strategy is not InPlaceUpdate.',
-    ['pool'],
-  );
-  const lastReports = new Map<string, LastReport>();
+export class UnmanagedReporter {
+  private readonly gauge: ReturnType<Metrics['gauge']> | undefined;
+  /** By the key of the pool. */
+  private readonly lastReports = new Map<string, LastReport>();
 
-  return function reportUnmanaged(poolKey) {
-    const deployments = caches.deployments
+  constructor(
+    private readonly caches: Caches,
+    private readonly reporters: Reporters,
+  ) {
+    this.gauge = reporters.metrics?.gauge(
+      'gardener_inplace_unmanaged_deployments',
+      'MachineDeployments that nothing scales, repairs or updates, because their strategy is not InPlaceUpdate.',
+      ['pool'],
+    );
+  }
+
+  /**
+   * Reports the unmanaged deployments of a pool. Returns the milliseconds after which to call it
+   * again, or undefined if there is nothing to report.
+   *
+   * @param poolKey the pool's key in the work queue, `NAMESPACE/POOL`.
+   */
+  report(poolKey: string): number | undefined {
+    const { clock } = this.reporters;
+    const deployments = this.caches.deployments
       .byIndex(index.pool, poolKey)
       .filter(({ isManaged }) => !isManaged);
-    const lastReport = lastReports.get(poolKey);
+    const lastReport = this.lastReports.get(poolKey);
 
     if (deployments.length === 0) {
       // A pool that never had such a deployment gets no series.
-      if (lastReport !== undefined) gauge?.set(0, { pool: poolKey });
-      lastReports.delete(poolKey);
+      if (lastReport !== undefined) this.gauge?.set(0, { pool: poolKey });
+      this.lastReports.delete(poolKey);
       return undefined;
     }
-    gauge?.set(deployments.length, { pool: poolKey });
+    this.gauge?.set(deployments.length, { pool: poolKey });
 
     const uids = deployments
       .map(({ metadata }) => metadata.uid ?? '')
@@ -60,10 +66,10 @@ export function createUnmanagedReporter(
       if (untilRepeat > 0) return untilRepeat;
     }
 
-    lastReports.set(poolKey, { uids, at: clock.monotonic() });
-    for (const deployment of deployments) reportDeployment(poolKey, deployment, reporters);
+    this.lastReports.set(poolKey, { uids, at: clock.monotonic() });
+    for (const deployment of deployments) reportDeployment(poolKey, deployment, this.reporters);
     return eventRepeatMilliseconds;
-  };
+  }
 }
 
 /** Logs a warning about one deployment, and records an Event on it. */
