@@ -31,9 +31,7 @@ it.each([
     };
     const versions = [];
     for (minutes of [0, 9, 10]) {
-      versions.push(
-        await secrets.read({ namespace: 'kube-system', name: 'agents' }, [node]),
-      );
+      versions.push(await secrets.read({ namespace: 'kube-system', name: 'agents' }, [node]));
     }
     expect(versions).toEqual(expected);
   },

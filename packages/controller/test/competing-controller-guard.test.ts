@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { type Clock, KubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import { createCompetingControllerGuard } from '../src/machines/competing-controller.js';
+import { LeaderLeases } from '../src/machines/competing-controller.js';
 
 type Renewals = Readonly<Record<string, string | undefined>>;
 
@@ -23,15 +23,15 @@ async function poll(reads: readonly Renewals[]) {
       };
     },
   } as unknown as KubeClient;
-  const guard = createCompetingControllerGuard(control, 'shoot', {
+  const leases = new LeaderLeases(control, 'shoot', {
     monotonic: () => seconds * 1000,
   } as Clock);
 
   const results: (readonly [competingLease: string | undefined, runs: boolean])[] = [];
   for (const read of reads) {
     renewals = read;
-    const competingLease = await guard.poll(new AbortController().signal);
-    results.push([competingLease, guard.isMachineControllerRunning()]);
+    const competingLease = await leases.poll(new AbortController().signal);
+    results.push([competingLease, leases.isMachineControllerRunning()]);
     seconds += 5;
   }
   return results;

@@ -68,10 +68,7 @@ export class AgentChecksums {
     return checksum;
   }
 
-  private async fetch(
-    reference: ObjectReference,
-    signal: AbortSignal,
-  ): Promise<ChecksumRead> {
+  private async fetch(reference: ObjectReference, signal: AbortSignal): Promise<ChecksumRead> {
     try {
       const secret = await this.target.get<Secret>(resources.secrets, reference, { signal });
       const checksum = checksumOf(secret);

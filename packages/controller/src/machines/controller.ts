@@ -1,32 +1,23 @@
 // The entry point of the controller for Gardener's MachineDeployments. It sets up the reconcile
 // loop, and makes sure that the loop never runs beside machine-controller-manager.
-//
-// machine-controller-manager is the "competing controller" here; exported names call it "rival".
-// The provider's "machine controller" is another program, which may run beside this one.
 import { refuseMisspeltOptions } from '@gardener-inplace/api/internal';
 import {
   type Clock,
   type EventRecorder,
-  isKubeError,
   type KubeClient,
   type Logger,
   type Metrics,
   type ReconcileReport,
-  retryFor,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { Decision, PoolPolicy } from '@gardener-inplace/rollout';
 import { requireKnownPolicyKeys } from '@gardener-inplace/rollout/internal';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import { createPlanPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';
 import { type Caches, createCaches } from './caches.js';
+import { CompetingControllerGuard, LeaderLeases } from './competing-controller.js';
 import { createMachineDriver } from './driver.js';
-import {
-  createCompetingControllerGuard,
-  type CompetingControllerGuard,
-} from './competing-controller.js';
 import { UnmanagedReporter } from './unmanaged-pools.js';
 
 /** The clusters and the namespace that `runPoolController` works on, and how it rolls out pools. */
@@ -90,8 +81,6 @@ export class RivalControllerError extends Error {
 
 const defaultConcurrency = 4;
 const defaultLeasePollMilliseconds = 4000;
-/** With the default interval, these attempts outlast a restart of the API server. */
-const leaseReadAttemptsAtStart = 15;
 
 const optionNames: readonly (keyof ControllerOptions)[] = [
   'control',
@@ -135,15 +124,11 @@ export async function runPoolController(
     log,
     clock = systemClock,
     policy = {},
+    rivalCheckMilliseconds: pollMilliseconds = defaultLeasePollMilliseconds,
     recorder,
     metrics,
   } = options;
 
-  function readPolicy(pool: string): PoolPolicy {
-    const poolPolicy = typeof policy === 'function' ? policy(pool) : policy;
-    refuseInvalidPolicy(poolPolicy);
-    return poolPolicy;
-  }
   // A fixed policy can be refused before anything starts.
   if (typeof policy !== 'function') refuseInvalidPolicy(policy);
 
@@ -162,19 +147,22 @@ export async function runPoolController(
     concurrency: options.concurrency ?? defaultConcurrency,
   });
   const caches = createCaches(loop, control, namespace);
-  const guard = createCompetingControllerGuard(control, namespace, clock);
+  const leases = new LeaderLeases(control, namespace, clock);
   const driver = createMachineDriver(loop, {
     caches,
     kubernetesVersion,
-    readPolicy,
-    isMachineControllerRunning: guard.isMachineControllerRunning,
+    readPolicy: (pool) => readPolicy(policy, pool),
+    isMachineControllerRunning: () => leases.isMachineControllerRunning(),
     unmanagedReporter: new UnmanagedReporter(caches, { log, clock, recorder, metrics }),
     onDecision: options.onDecision,
   });
 
-  await refuseCompetingController(guard, options, gracefulStop.signal);
+  const guard = new CompetingControllerGuard(leases, { log, clock, pollMilliseconds });
+  const leaseAtStart = await guard.checkAtStart(gracefulStop.signal);
+  if (leaseAtStart !== undefined) throw new RivalControllerError(leaseAtStart, namespace);
+
   void logWhenSynced(log, caches, namespace);
-  const competingLease = watchForCompetingController(guard, options, gracefulStop);
+  const competingLease = guard.watch(gracefulStop);
   try {
     await loop.run(driver, gracefulStop.signal, cancelled);
   } finally {
@@ -184,6 +172,12 @@ export async function runPoolController(
 
   const lease = await competingLease;
   if (lease !== undefined) throw new RivalControllerError(lease, namespace);
+}
+
+function readPolicy(policy: NonNullable<ControllerOptions['policy']>, pool: string): PoolPolicy {
+  const poolPolicy = typeof policy === 'function' ? policy(pool) : policy;
+  refuseInvalidPolicy(poolPolicy);
+  return poolPolicy;
 }
 
 function refuseInvalidPolicy(policy: PoolPolicy): void {
@@ -205,83 +199,4 @@ async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Pr
   const deployments = caches.deployments.list().filter(({ isInPlace }) => isInPlace);
   const pools = new Set(deployments.map(({ poolKey }) => poolKey));
   log.info({ namespace, pools: pools.size, nodes: caches.nodes.list().length }, 'Watching pools');
-}
-
-/**
- * Prevents the start if a competing controller is running, or if its Lease stays unreadable. This
- * runs before any write. A Lease that changes between two reads has a live holder.
- */
-async function refuseCompetingController(
-  guard: CompetingControllerGuard,
-  options: ControllerOptions,
-  signal: AbortSignal,
-): Promise<void> {
-  try {
-    await pollWithRetries(guard, options, signal);
-    if (!guard.hasSeenHolder()) return;
-
-    await waitForNextPoll(options, signal);
-    if (signal.aborted) return;
-
-    const lease = await pollWithRetries(guard, options, signal);
-    if (lease !== undefined) throw new RivalControllerError(lease, options.namespace);
-  } catch (error) {
-    // A shutdown during startup is not a failure.
-    if (!signal.aborted) throw error;
-  }
-}
-
-async function pollWithRetries(
-  guard: CompetingControllerGuard,
-  options: ControllerOptions,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await guard.poll(signal);
-    } catch (error) {
-      const isRetryable = isKubeError(error) && retryFor(error).kind !== 'never';
-      const hasAttemptsLeft = attempt < leaseReadAttemptsAtStart && !signal.aborted;
-      if (!isRetryable || !hasAttemptsLeft) throw error;
-
-      warnOfUnreadableLeases(options.log, error);
-      await waitForNextPoll(options, signal);
-    }
-  }
-}
-
-/**
- * Stops this controller if a competing one starts later, and resolves with the name of that one's
- * Lease. Resolves with undefined at shutdown.
- */
-async function watchForCompetingController(
-  guard: CompetingControllerGuard,
-  options: ControllerOptions,
-  gracefulStop: AbortController,
-): Promise<string | undefined> {
-  const { signal } = gracefulStop;
-  while (!signal.aborted) {
-    await waitForNextPoll(options, signal);
-    if (signal.aborted) break;
-
-    try {
-      const lease = await guard.poll(signal);
-      if (lease !== undefined) {
-        gracefulStop.abort();
-        return lease;
-      }
-    } catch (error) {
-      if (!signal.aborted) warnOfUnreadableLeases(options.log, error);
-    }
-  }
-  return undefined;
-}
-
-function waitForNextPoll(options: ControllerOptions, signal: AbortSignal): Promise<void> {
-  const { clock = systemClock, rivalCheckMilliseconds = defaultLeasePollMilliseconds } = options;
-  return sleep(clock, rivalCheckMilliseconds, signal);
-}
-
-function warnOfUnreadableLeases(log: Logger, err: unknown): void {
-  log.warn({ err }, 'Leases of machine-controller-manager could not be read');
 }

@@ -108,8 +108,7 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
     }
 
     const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
-    const checksum =
-      secret === undefined ? undefined : await checksums.read(secret, signal);
+    const checksum = secret === undefined ? undefined : await checksums.read(secret, signal);
     const pool = readSnapshot({
       ...objects,
       shootInfo,
