@@ -1,7 +1,7 @@
 import { type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
 import { isReady, nameOf } from '@gardener-inplace/api/helpers';
 import { afterEach, expect, it } from '@jest/globals';
-import { createControlPlaneTurns } from '../src/machines/control-plane-turn.js';
+import { ControlPlaneTurns } from '../src/machines/control-plane-turn.js';
 import { namespace, startVirtualPool, type VirtualPool } from './virtual-pool.js';
 
 let pool: VirtualPool | undefined;
@@ -88,13 +88,13 @@ it.each([
 );
 
 it('a pool claims no control plane node on reads that may have missed the claim of another', () => {
-  const turnOf = createControlPlaneTurns();
-  const first = turnOf('a');
-  const before = turnOf('b');
+  const turns = new ControlPlaneTurns();
+  const first = turns.begin('a');
+  const before = turns.begin('b');
   const taken = [first.take()];
-  const during = turnOf('c');
+  const during = turns.begin('c');
   first.end();
-  expect([...taken, before.take(), during.take(), turnOf('b').take()]).toEqual([
+  expect([...taken, before.take(), during.take(), turns.begin('b').take()]).toEqual([
     true,
     false,
     false,
