@@ -87,8 +87,37 @@ export function buildPoolSnapshot(
   const { deployments, nodeNames, nodes, pods } = pool;
   const adoptable = findAdoptableObjects(caches, pool);
 
+  return {
+    deployments,
+    machineSets: [...pool.machineSets, ...adoptable.machineSets],
+    machines: [...pool.machines, ...adoptable.machines],
+    nodes,
+    pods,
+    budgets: caches.budgets.list(),
+    volumes: volumesOn(caches.volumes, nodes),
+    resourceSlices: slicesOn(caches.slices, nodeNames),
+    ...collectSurroundings(caches, pool),
+    evictions,
+    isMachineControllerRunning,
+    leader: 'gardener-inplace-controller',
+    ...(kubernetesVersion !== undefined && {
+      blockers: strandedPods({
+        nodes: valuesOf(nodes),
+        allNodes: valuesOf(caches.nodes.list()),
+        podsOf: (name) => podsToDrain(podsOn(caches, name)),
+        kubernetesVersion,
+      }),
+    }),
+  };
+}
+
+/** Collects the nodes and pods outside a pool that its drains depend on. */
+function collectSurroundings(
+  caches: Caches,
+  pool: PoolMembers,
+): Pick<PoolObjects, 'awayElsewhere' | 'otherPods' | 'otherNodes' | 'otherRecords'> {
   // These nodes of other pools limit what this pool may do.
-  const awayElsewhere = findUnavailableNodes(caches).filter((name) => !nodeNames.has(name));
+  const awayElsewhere = findUnavailableNodes(caches).filter((name) => !pool.nodeNames.has(name));
   const controlPlane = findOtherControlPlane(caches, pool);
   const limitingNodes = [...awayElsewhere, ...(controlPlane?.otherNodes.map(nameOf) ?? [])];
 
@@ -103,33 +132,15 @@ export function buildPoolSnapshot(
   ]);
 
   // A drain checks which nodes have free capacity for its pods, and whether another node takes
-  // traffic. This list then replaces `controlPlane.otherNodes`, which is a part of it.
-  const needsAllNodes = activeBudgets.length > 0 || nodes.some(hasClaim);
+  // traffic.
+  const needsAllNodes = activeBudgets.length > 0 || pool.nodes.some(hasClaim);
+  const otherNodes = needsAllNodes ? findOtherNodes(caches, pool) : controlPlane?.otherNodes;
 
   return {
-    deployments,
-    machineSets: [...pool.machineSets, ...adoptable.machineSets],
-    machines: [...pool.machines, ...adoptable.machines],
-    nodes,
-    pods,
-    otherPods: [...otherPods],
-    budgets: caches.budgets.list(),
-    volumes: volumesOn(caches.volumes, nodes),
-    resourceSlices: slicesOn(caches.slices, nodeNames),
     awayElsewhere,
-    ...controlPlane,
-    ...(needsAllNodes && { otherNodes: findOtherNodes(caches, pool) }),
-    evictions,
-    isMachineControllerRunning,
-    leader: 'gardener-inplace-controller',
-    ...(kubernetesVersion !== undefined && {
-      blockers: strandedPods({
-        nodes: valuesOf(nodes),
-        allNodes: valuesOf(caches.nodes.list()),
-        podsOf: (name) => podsToDrain(podsOn(caches, name)),
-        kubernetesVersion,
-      }),
-    }),
+    otherPods: [...otherPods],
+    ...(otherNodes !== undefined && { otherNodes }),
+    ...(controlPlane !== undefined && { otherRecords: controlPlane.otherRecords }),
   };
 }
 
