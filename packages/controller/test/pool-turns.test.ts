@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { orderTurns } from '../src/in-place-pools/driver.js';
+import { orderAfterChange } from '../src/in-place-pools/enqueue.js';
 
 it.each([
   { changed: 'a', turns: ['a', 'b', 'c', 'd'] },
@@ -9,6 +9,6 @@ it.each([
 ])(
   'after a change of pool $changed, all pools are planned, from there on',
   ({ changed, turns }) => {
-    expect(orderTurns(['a', 'b', 'c', 'd'], changed)).toEqual(turns);
+    expect(orderAfterChange(['a', 'b', 'c', 'd'], changed)).toEqual(turns);
   },
 );
