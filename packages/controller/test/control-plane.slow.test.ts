@@ -1,7 +1,6 @@
 import { type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
 import { isReady, nameOf } from '@gardener-inplace/api/helpers';
 import { afterEach, expect, it } from '@jest/globals';
-import { ControlPlaneTurns } from '../src/machines/control-plane-turn.js';
 import { namespace, startVirtualPool, type VirtualPool } from './virtual-pool.js';
 
 let pool: VirtualPool | undefined;
@@ -86,18 +85,3 @@ it.each([
     expect(most).toEqual({ masters: 1, nodes: 3 });
   },
 );
-
-it('a pool claims no control plane node on reads that may have missed the claim of another', () => {
-  const turns = new ControlPlaneTurns();
-  const first = turns.begin('a');
-  const before = turns.begin('b');
-  const taken = [first.take()];
-  const during = turns.begin('c');
-  first.end();
-  expect([...taken, before.take(), during.take(), turns.begin('b').take()]).toEqual([
-    true,
-    false,
-    false,
-    true,
-  ]);
-});

@@ -172,9 +172,16 @@ describe('variables', () => {
     );
   });
 
-  it('fail a check if the address of its Secret has an unknown one, which is not quoted', async () => {
-    expect(await ask(checkOf({ secret: 'a/b' }), `${endpoint.url}/$HIDDEN`)).toMatch(
-      /^the url of its credentials has a variable, which/,
+  it.each([
+    'http://HOST/$HIDDEN',
+    'http://HOST/a${hidden}b',
+    'http://HOST/?token=$(HIDDEN)',
+    'http://HOST/#$HIDDEN',
+    'http://user:$HIDDEN@HOST/',
+  ])('fail a check without quoting the unknown one in the Secret address %s', async (address) => {
+    const url = address.replace('HOST', new URL(endpoint.url).host);
+    expect(await ask(checkOf({ secret: 'a/b' }), url)).toBe(
+      'the url of its credentials has a variable, which is unknown; write its value, or %24 for a $',
     );
   });
 
