@@ -44,6 +44,7 @@ export {
   tolerates,
   toleratesAll,
 } from './placement/taints.js';
+export { quoteOutput, replaceQuotedOutput } from './redaction/command-output.js';
 export { programOf } from './redaction/commands.js';
 export { redactingLogger } from './redaction/log.js';
 export { dropCutOffLine, redact, redactMessage } from './redaction/redact.js';

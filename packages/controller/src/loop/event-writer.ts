@@ -1,5 +1,6 @@
 // Writes an Event to the recorder and to the log. Events expire and may be lost, so each is also
 // logged, and `kubectl inplace explain` does not depend on them.
+import { replaceQuotedOutput } from '@gardener-inplace/api/internal';
 import type { EventRecorder, KubeObject, Logger } from '@gardener-inplace/kube-runtime';
 import type { DecisionKind } from '@gardener-inplace/rollout';
 import type { Step } from './driver.js';
@@ -82,15 +83,12 @@ function nameIfNode(object: KubeObject | undefined): string | undefined {
   return object?.kind === 'Node' ? object.metadata?.name : undefined;
 }
 
-/** Both modes of the node agent end their message with a command's output in this form. */
-const quotedCommandOutput = /, output: .*/s;
-
 /**
  * Removes the output of a host's command from a note. A command may print a token, and Events are
  * read and exported more widely than Nodes.
  */
 function hideCommandOutput(note: string, node: string | undefined): string {
-  return note.replace(quotedCommandOutput, () => `; "${helpCommand(node)}" shows its output`);
+  return replaceQuotedOutput(note, `; "${helpCommand(node)}" shows its output`);
 }
 
 /** Returns the command that shows the details, and says what to do. */

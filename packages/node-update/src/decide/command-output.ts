@@ -1,4 +1,4 @@
-import { redact } from '@gardener-inplace/api/internal';
+import { quoteOutput, redact } from '@gardener-inplace/api/internal';
 import type { CommandResult } from '../ports.js';
 
 /**
@@ -24,10 +24,10 @@ export function classifyCommand({ exitCode, output }: CommandResult): CommandVer
  */
 const shownOutput = 2000;
 
-/** Only os-update.log on the host keeps the output as it was. */
+/** Formats the last part of a message. Only os-update.log on the host keeps the output as it was. */
 export function describeOutput(output: string, maxLength = shownOutput): string {
   const text = redact(output).trim();
-  return text === '' ? 'without output' : `output: ${text.slice(-maxLength)}`;
+  return text === '' ? ', without output' : quoteOutput(text.slice(-maxLength));
 }
 
 /** The failure message for the Node. */
@@ -38,5 +38,5 @@ export function describeCommandFailure(
 ): string {
   const end = redact(problem ?? `exit status ${exitCode ?? 'unknown'}`);
   const fatal = /invalid arguments|system failure/iu.exec(output)?.[0];
-  return `${name} failed${fatal === undefined ? '' : ` (${fatal.toLowerCase()})`}: ${end}, ${describeOutput(output, maxOutputLength)}`;
+  return `${name} failed${fatal === undefined ? '' : ` (${fatal.toLowerCase()})`}: ${end}${describeOutput(output, maxOutputLength)}`;
 }

@@ -1,6 +1,7 @@
 import type { InPlacePool } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
 import {
+  quoteOutput,
   redact,
   replaceVariables,
   scriptIndex,
@@ -128,13 +129,10 @@ const toSingleLine = (text: string): string =>
     .replaceAll(/[\p{Cc}\s]+/gu, ' ')
     .trim();
 
-/**
- * Formats the end of a command's output as the last part of a message. Events leave out everything
- * after `, output:`.
- */
+/** Formats the end of a command's output as the last part of a message. */
 export function describeOutput({ output }: CommandResult): string {
   const line = toSingleLine(output);
-  return line === '' ? '' : `, output: ${line.slice(-longestOutput)}`;
+  return line === '' ? '' : quoteOutput(line.slice(-longestOutput));
 }
 
 /** One bounded line for the Node. */

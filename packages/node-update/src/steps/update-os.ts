@@ -178,7 +178,7 @@ async function withOutput(failure: Failure, context: StepContext): Promise<Failu
   if (trace?.result === undefined) return failure;
   return {
     ...failure,
-    detail: `${failure.detail}, ${describeOutput(trace.result.output)}`,
+    detail: `${failure.detail}${describeOutput(trace.result.output)}`,
   };
 }
 
