@@ -28,9 +28,7 @@ export interface ReconcileReport {
   readonly failures: number;
 }
 
-/**
- * The queue that `runController` works on, the function that reconciles a key, and their limits.
- */
+/** The queue of `runController`, the function that reconciles a key, and their limits. */
 export interface ControllerOptions {
   /** Appears in reports and metrics. */
   readonly name: string;
@@ -61,9 +59,7 @@ export interface ControllerOptions {
   readonly deadlineMilliseconds?: number | undefined;
   /** How long running reconciles may continue after `signal` aborts. Default: 20,000. */
   readonly drainMilliseconds?: number | undefined;
-  /**
-   * Called after every reconcile, including failed ones; see `createMetrics().observeReconcile`.
-   */
+  /** Called after every reconcile, also a failed one; see `createMetrics().observeReconcile`. */
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
   /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
@@ -117,22 +113,25 @@ export const runController = async (options: ControllerOptions): Promise<void> =
     concurrency = 1,
     drainMilliseconds = 20_000,
   } = options;
-  const aborting = linkedController(cancelled);
-  const stopping = linkedController(signal, aborting.signal);
-  const shutDown = async (): Promise<void> => {
-    await Promise.race([queue.shutDown(), sleep(clock, drainMilliseconds, aborting.signal)]);
-    aborting.abort();
+  const abortReconciles = linkAbortController(cancelled);
+  const stopTakingKeys = linkAbortController(signal, abortReconciles.signal);
+  const drain = async (): Promise<void> => {
+    await Promise.race([queue.shutDown(), sleep(clock, drainMilliseconds, abortReconciles.signal)]);
+    abortReconciles.abort();
   };
-  onAbort(stopping.signal, () => {
-    void shutDown();
+  onAbort(stopTakingKeys.signal, () => {
+    void drain();
   });
   try {
-    const workers = (await hasSynced(options, clock, stopping.signal)) ? concurrency : 0;
-    await Promise.all(Array.from({ length: workers }, () => work(options, clock, aborting.signal)));
+    const isSynced = await waitForCaches(options, clock, stopTakingKeys.signal);
+    const workers = Array.from({ length: isSynced ? concurrency : 0 }, () =>
+      runWorker(options, clock, abortReconciles.signal),
+    );
+    await Promise.all(workers);
   } finally {
-    aborting.release();
-    stopping.release();
-    aborting.abort();
+    abortReconciles.release();
+    stopTakingKeys.release();
+    abortReconciles.abort();
     void queue.shutDown();
   }
 };
@@ -140,62 +139,58 @@ export const runController = async (options: ControllerOptions): Promise<void> =
 interface LinkedController {
   readonly signal: AbortSignal;
   abort(): void;
-  /** Lets go of the sources. */
+  /** Stops listening to the sources. */
   release(): void;
 }
 
 /** Aborts when any source does. */
-const linkedController = (...sources: readonly (AbortSignal | undefined)[]): LinkedController => {
+const linkAbortController = (
+  ...sources: readonly (AbortSignal | undefined)[]
+): LinkedController => {
   const controller = new AbortController();
   const abort = () => controller.abort();
   const stops = sources.map((source) => onAbort(source, abort));
   return { signal: controller.signal, abort, release: () => stops.forEach((stop) => stop()) };
 };
 
-/** False when stopped before the caches filled. */
-const hasSynced = (
-  {
-    informers = [],
-    syncTimeoutMilliseconds: timeoutMilliseconds = 120_000,
-    name,
-  }: ControllerOptions,
-  clock: Clock,
-  signal: AbortSignal,
-): Promise<boolean> =>
-  waitForSync(informers, { signal, clock, timeoutMilliseconds }).catch((cause: Error) => {
+/** Resolves with false if the signal aborts before the caches are filled. */
+const waitForCaches = (options: ControllerOptions, clock: Clock, signal: AbortSignal) => {
+  const { name, informers = [], syncTimeoutMilliseconds: timeoutMilliseconds = 120_000 } = options;
+  return waitForSync(informers, { signal, clock, timeoutMilliseconds }).catch((cause: Error) => {
     throw new Error(
       `the caches of controller ${name} did not sync within ${timeoutMilliseconds / 1000} s: ${cause.message}`,
       { cause },
     );
   });
+};
 
-const work = async (
+const runWorker = async (
   options: ControllerOptions,
   clock: Clock,
-  aborting: AbortSignal,
+  signal: AbortSignal,
 ): Promise<void> => {
   for (let key = await options.queue.take(); key !== undefined; key = await options.queue.take()) {
-    const report = await runOnce(options, clock, aborting, key);
+    const report = await reconcileKey(options, clock, signal, key);
     options.queue.done(key);
     options.onReconciled?.(report);
   }
 };
 
-const runOnce = async (
+const reconcileKey = async (
   { name, queue, reconcile, deadlineMilliseconds = 300_000 }: ControllerOptions,
   clock: Clock,
-  aborting: AbortSignal,
+  signal: AbortSignal,
   key: string,
 ): Promise<ReconcileReport> => {
   const reconcileID = randomUUID();
-  const started = clock.monotonic();
-  const limit = startTimeLimit(clock, deadlineMilliseconds, aborting);
+  const startedAt = clock.monotonic();
+  const limit = startTimeLimit(clock, deadlineMilliseconds, signal);
   const report = (result: ReconcileReport['result'], error?: unknown): ReconcileReport => ({
     controller: name,
     key,
     reconcileID,
     result,
-    seconds: (clock.monotonic() - started) / 1000,
+    seconds: (clock.monotonic() - startedAt) / 1000,
     failures: queue.failures(key),
     ...(error !== undefined && { error }),
   });

@@ -1,26 +1,27 @@
 /**
- * First in, first out, in constant time: taking from the front of an array or a Set gets slow when
- * a hundred thousand wait.
+ * First in, first out, in constant time. Taking from the front of an array or a Set gets slow with
+ * a hundred thousand items.
  */
-export interface Fifo<T> {
-  push(item: T): void;
-  shift(): T | undefined;
-}
+export class Fifo<T> {
+  /** The newer items, oldest first. */
+  private incoming: T[] = [];
+  /** The older items, oldest last. */
+  private outgoing: T[] = [];
 
-export const createFifo = <T>(): Fifo<T> => {
-  let incoming: T[] = [];
-  let outgoing: T[] = [];
-  return {
-    push: (item) => {
-      incoming.push(item);
-    },
-    shift: () => {
-      if (outgoing.length === 0) {
-        const emptied = outgoing;
-        outgoing = incoming.reverse();
-        incoming = emptied;
-      }
-      return outgoing.pop();
-    },
-  };
-};
+  get size(): number {
+    return this.incoming.length + this.outgoing.length;
+  }
+
+  push(item: T): void {
+    this.incoming.push(item);
+  }
+
+  shift(): T | undefined {
+    if (this.outgoing.length === 0) {
+      const emptied = this.outgoing;
+      this.outgoing = this.incoming.reverse();
+      this.incoming = emptied;
+    }
+    return this.outgoing.pop();
+  }
+}

@@ -1,8 +1,6 @@
 import { isKubeError } from '../client/error.js';
 
-/**
- * The result of a reconcile: nothing if it is done, or a request to requeue. Failures are thrown.
- */
+/** A reconcile returns nothing if it is done, or a request to requeue. Failures are thrown. */
 export type ReconcileResult = void | { readonly againAfterMilliseconds: number };
 
 /**
@@ -23,7 +21,7 @@ export type Retry =
  * Client errors that a later attempt can overcome: credentials get refreshed, rights granted,
  * conflicts re-read, versions re-listed.
  */
-const passing = new Set([401, 403, 408, 409, 410, 429]);
+const retriableCodes = new Set([401, 403, 408, 409, 410, 429]);
 
 /**
  * Decides how to retry an error. Retry-After is honored; conflicts, server errors and network
@@ -35,7 +33,6 @@ export const retryFor = (error: unknown): Retry => {
   if (error.retryAfterSeconds !== undefined) {
     return { kind: 'after', milliseconds: error.retryAfterSeconds * 1000 };
   }
-  return error.code >= 400 && error.code < 500 && !passing.has(error.code)
-    ? { kind: 'never' }
-    : { kind: 'backoff' };
+  const isClientError = error.code >= 400 && error.code < 500;
+  return isClientError && !retriableCodes.has(error.code) ? { kind: 'never' } : { kind: 'backoff' };
 };

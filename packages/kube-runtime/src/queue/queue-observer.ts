@@ -7,6 +7,6 @@ export interface QueueObserver {
   taken?(waitedSeconds: number): void;
   /** Called with the time that a key took to process. */
   finished?(workedSeconds: number): void;
-  /** Asked when metrics are read. */
+  /** Called once, with a function that returns how long each running key has been processed. */
   running?(ages: () => readonly number[]): void;
 }

@@ -1,16 +1,6 @@
 import type { Clock } from '../clock/clock.js';
 
-/** Says how long a key that failed again has to wait. */
-export interface FailureDelays {
-  readonly next: (key: string) => number;
-  /** Failures of this key in a row. */
-  readonly failures: (key: string) => number;
-  readonly forget: (key: string) => void;
-}
-
-/**
- * How long a key waits after a failure: a backoff for each key, and a rate limit for all together.
- */
+/** How long a key waits after a failure: a backoff for each key, and a rate limit for all keys. */
 export interface FailureDelayOptions {
   /** Delay after a key's first failure. It doubles with each further failure. Default: 5. */
   readonly baseMilliseconds?: number | undefined;
@@ -22,38 +12,58 @@ export interface FailureDelayOptions {
   readonly burst?: number | undefined;
 }
 
-/**
- * The longer of two waits: one that doubles per key and failure, and one that spreads all retries
- * over time.
- */
-export const createFailureDelays = (
-  clock: Clock,
-  options: FailureDelayOptions = {},
-): FailureDelays => {
-  const {
-    baseMilliseconds = 5,
-    maximumMilliseconds = 1_000_000,
-    perSecond = 10,
-    burst = 100,
-  } = options;
-  const counts = new Map<string, number>();
-  let tokens = burst;
-  let counted = clock.monotonic();
-  const bucketDelay = (): number => {
-    const now = clock.monotonic();
-    tokens = Math.min(burst, tokens + ((now - counted) / 1000) * perSecond) - 1;
-    counted = now;
-    return tokens >= 0 ? 0 : (-tokens / perSecond) * 1000;
-  };
-  return {
-    next: (key) => {
-      const count = counts.get(key) ?? 0;
-      counts.set(key, count + 1);
-      return Math.max(Math.min(baseMilliseconds * 2 ** count, maximumMilliseconds), bucketDelay());
-    },
-    failures: (key) => counts.get(key) ?? 0,
-    forget: (key) => {
-      counts.delete(key);
-    },
-  };
-};
+/** An exponential backoff for each key, and a token bucket for the retries of all keys together. */
+export class RateLimiter {
+  private readonly baseMilliseconds: number;
+  private readonly maximumMilliseconds: number;
+  private readonly bucket: TokenBucket;
+  private readonly failuresInARow = new Map<string, number>();
+
+  constructor(clock: Clock, options: FailureDelayOptions) {
+    const { baseMilliseconds = 5, maximumMilliseconds = 1_000_000 } = options;
+    const { perSecond = 10, burst = 100 } = options;
+    this.baseMilliseconds = baseMilliseconds;
+    this.maximumMilliseconds = maximumMilliseconds;
+    this.bucket = new TokenBucket(clock, perSecond, burst);
+  }
+
+  /** Returns the milliseconds until the key may be retried. */
+  recordFailure(key: string): number {
+    const earlier = this.failures(key);
+    this.failuresInARow.set(key, earlier + 1);
+    const backoff = Math.min(this.baseMilliseconds * 2 ** earlier, this.maximumMilliseconds);
+    return Math.max(backoff, this.bucket.reserve());
+  }
+
+  failures(key: string): number {
+    return this.failuresInARow.get(key) ?? 0;
+  }
+
+  forget(key: string): void {
+    this.failuresInARow.delete(key);
+  }
+}
+
+class TokenBucket {
+  /** Negative while future tokens are reserved. */
+  private tokens: number;
+  private refilledAt: number;
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly perSecond: number,
+    private readonly burst: number,
+  ) {
+    this.tokens = burst;
+    this.refilledAt = clock.monotonic();
+  }
+
+  /** Takes a token, and returns the milliseconds until it may be used. */
+  reserve(): number {
+    const now = this.clock.monotonic();
+    const refill = ((now - this.refilledAt) / 1000) * this.perSecond;
+    this.tokens = Math.min(this.burst, this.tokens + refill) - 1;
+    this.refilledAt = now;
+    return this.tokens >= 0 ? 0 : (-this.tokens / this.perSecond) * 1000;
+  }
+}

@@ -1,14 +1,11 @@
 import { type Clock, systemClock, type Timer } from '../clock/clock.js';
 import { refuseMisspeltOptions } from '../process/demand-options.js';
-import { createFifo } from './fifo.js';
+import { Fifo } from './fifo.js';
 import type { QueueObserver } from './queue-observer.js';
-import { createFailureDelays, type FailureDelayOptions } from './rate-limit.js';
+import { type FailureDelayOptions, RateLimiter } from './rate-limit.js';
+import { type Priority, ReadyKeys } from './ready-keys.js';
 
-/**
- * `low` keys are processed only when no `normal` key is waiting. Use it for the backlog after a
- * restart.
- */
-export type Priority = 'normal' | 'low';
+export type { Priority };
 
 /** The retry delays of a queue, its clock and its metrics. */
 export interface WorkQueueOptions extends FailureDelayOptions {
@@ -18,9 +15,7 @@ export interface WorkQueueOptions extends FailureDelayOptions {
   readonly observer?: QueueObserver | undefined;
 }
 
-/**
- * A queue of keys to process. A key is queued at most once, and is never processed concurrently.
- */
+/** A queue of keys. A key is queued at most once, and is never processed concurrently. */
 export interface WorkQueue {
   /** Queues a key now, and cancels any delayed add for it. */
   add(key: string, options?: { readonly priority?: Priority }): void;
@@ -44,15 +39,10 @@ export interface WorkQueue {
   /** Keys that are being worked on. */
   readonly running: number;
   /**
-   * Takes no more keys, drops those that wait, cancels wake-ups. Resolves when the last running key
-   * was given back.
+   * Takes no more keys, and drops those that are queued or delayed. Resolves when the last running
+   * key was given back.
    */
   shutDown(): Promise<void>;
-}
-
-interface Waiting {
-  readonly priority: Priority;
-  readonly since: number;
 }
 
 const optionNames: readonly (keyof WorkQueueOptions)[] = [
@@ -77,128 +67,144 @@ export const createWorkQueue = (given: WorkQueueOptions = {}): WorkQueue => {
   const options = given ?? {};
   refuseMisspeltOptions('createWorkQueue', options, optionNames);
   const { clock = systemClock, observer } = options;
-  const delays = createFailureDelays(clock, options);
-  const lanes = { normal: createFifo<string>(), low: createFifo<string>() };
-  const waiting = new Map<string, Waiting>();
-  const running = new Map<string, number>();
-  const dirty = new Map<string, Priority>();
-  const wakeUps = new Map<string, { readonly due: number; readonly timer: Timer }>();
-  const takers = createFifo<(key: string | undefined) => void>();
-  let takersWaiting = 0;
-  let whenIdle: (() => void) | undefined;
-  let isShutDown = false;
-
-  observer?.running?.(() =>
-    [...running.values()].map((since) => (clock.monotonic() - since) / 1000),
-  );
-
-  /**
-   * A key that moved to the other lane leaves its old place behind; it is skipped when it comes up.
-   */
-  const next = (): string | undefined => {
-    for (const priority of ['normal', 'low'] as const) {
-      for (let key = lanes[priority].shift(); key !== undefined; key = lanes[priority].shift()) {
-        if (waiting.get(key)?.priority === priority) return key;
-      }
-    }
-    return undefined;
-  };
-
-  const begin = (key: string): string => {
-    const since = waiting.get(key)?.since ?? clock.monotonic();
-    waiting.delete(key);
-    running.set(key, clock.monotonic());
-    observer?.depth?.(waiting.size);
-    observer?.taken?.((clock.monotonic() - since) / 1000);
-    return key;
-  };
-
-  const hand = () => {
-    if (takersWaiting === 0 || waiting.size === 0) return;
-    const key = next();
-    if (key === undefined) return;
-    takersWaiting -= 1;
-    takers.shift()?.(begin(key));
-  };
-
-  const cancelWakeUp = (key: string) => {
-    wakeUps.get(key)?.timer.cancel();
-    wakeUps.delete(key);
-  };
-
-  const add = (key: string, priority: Priority) => {
-    if (isShutDown) return;
-    cancelWakeUp(key);
-    if (running.has(key)) {
-      if (!dirty.has(key)) observer?.added?.();
-      dirty.set(key, dirty.get(key) === 'normal' ? 'normal' : priority);
-      return;
-    }
-    const known = waiting.get(key);
-    if (known !== undefined && (known.priority === 'normal' || known.priority === priority)) return;
-    if (known === undefined) observer?.added?.();
-    waiting.set(key, { priority, since: known?.since ?? clock.monotonic() });
-    lanes[priority].push(key);
-    observer?.depth?.(waiting.size);
-    hand();
-  };
-
-  const addAfter = (key: string, milliseconds: number) => {
-    if (isShutDown) return;
-    if (!(milliseconds > 0)) return add(key, 'normal');
-    if (waiting.has(key) || dirty.has(key)) return;
-    const due = clock.monotonic() + milliseconds;
-    if ((wakeUps.get(key)?.due ?? Infinity) <= due) return;
-    cancelWakeUp(key);
-    wakeUps.set(key, { due, timer: clock.startTimer(milliseconds, () => add(key, 'normal')) });
-  };
+  const limiter = new RateLimiter(clock, options);
+  const queue = new KeyQueue(clock, observer);
+  observer?.running?.(() => queue.secondsInProcessing());
 
   return {
-    add: (key, { priority = 'normal' } = {}) => add(key, priority),
-    addAfter,
+    add: (key, { priority = 'normal' } = {}) => queue.add(key, priority),
+    addAfter: (key, milliseconds) => queue.addAfter(key, milliseconds),
     addAfterFailure: (key) => {
       observer?.retried?.();
-      addAfter(key, delays.next(key));
+      queue.addAfter(key, limiter.recordFailure(key));
     },
-    forget: delays.forget,
-    failures: delays.failures,
-    take: () =>
-      new Promise((resolve) => {
-        if (isShutDown) return resolve(undefined);
-        takers.push(resolve);
-        takersWaiting += 1;
-        hand();
-      }),
-    done: (key) => {
-      const since = running.get(key);
-      if (since === undefined) return;
-      running.delete(key);
-      observer?.finished?.((clock.monotonic() - since) / 1000);
-      const again = dirty.get(key);
-      dirty.delete(key);
-      if (again !== undefined) add(key, again);
-      if (running.size === 0) whenIdle?.();
-    },
+    forget: (key) => limiter.forget(key),
+    failures: (key) => limiter.failures(key),
+    take: () => queue.take(),
+    done: (key) => queue.done(key),
     get depth() {
-      return waiting.size;
+      return queue.depth;
     },
     get running() {
-      return running.size;
+      return queue.running;
     },
-    shutDown: () => {
-      isShutDown = true;
-      waiting.clear();
-      dirty.clear();
-      [...wakeUps.keys()].forEach(cancelWakeUp);
-      for (let taker = takers.shift(); taker !== undefined; taker = takers.shift()) {
-        taker(undefined);
-      }
-      takersWaiting = 0;
-      return running.size === 0
-        ? Promise.resolve()
-        : new Promise((resolve) => {
-            whenIdle = resolve;
-          });
-    },
+    shutDown: () => queue.shutDown(),
   };
 };
+
+/** Moves each key from delayed to ready to processing. Its times are monotonic. */
+class KeyQueue {
+  private readonly delayed = new Map<string, { readonly dueAt: number; readonly timer: Timer }>();
+  private readonly ready = new ReadyKeys();
+  /** The keys that workers have taken, and when. */
+  private readonly processing = new Map<string, number>();
+  /** The keys that were added while in `processing`. `done` queues them again. */
+  private readonly dirty = new Map<string, Priority>();
+  /** Resolvers of the calls of `take` that wait for a key. */
+  private readonly idleWorkers = new Fifo<(key: string | undefined) => void>();
+  private isShutDown = false;
+  private resolveShutDown: (() => void) | undefined;
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly observer: QueueObserver | undefined,
+  ) {}
+
+  add(key: string, priority: Priority): void {
+    if (this.isShutDown) return;
+    this.cancelDelay(key);
+    if (this.processing.has(key)) this.markDirty(key, priority);
+    else this.markReady(key, priority);
+  }
+
+  addAfter(key: string, milliseconds: number): void {
+    if (this.isShutDown) return;
+    if (!(milliseconds > 0)) return this.add(key, 'normal');
+    const isQueued = this.ready.priorityOf(key) !== undefined || this.dirty.has(key);
+    if (isQueued) return;
+    const dueAt = this.clock.monotonic() + milliseconds;
+    if ((this.delayed.get(key)?.dueAt ?? Infinity) <= dueAt) return;
+    this.cancelDelay(key);
+    const timer = this.clock.startTimer(milliseconds, () => this.add(key, 'normal'));
+    this.delayed.set(key, { dueAt, timer });
+  }
+
+  take(): Promise<string | undefined> {
+    return new Promise((resolve) => {
+      if (this.isShutDown) return resolve(undefined);
+      this.idleWorkers.push(resolve);
+      this.dispatch();
+    });
+  }
+
+  done(key: string): void {
+    const takenAt = this.processing.get(key);
+    if (takenAt === undefined) return;
+    this.processing.delete(key);
+    this.observer?.finished?.(this.secondsSince(takenAt));
+    const dirtyPriority = this.dirty.get(key);
+    this.dirty.delete(key);
+    if (dirtyPriority !== undefined) this.add(key, dirtyPriority);
+    if (this.processing.size === 0) this.resolveShutDown?.();
+  }
+
+  shutDown(): Promise<void> {
+    this.isShutDown = true;
+    this.ready.clear();
+    this.dirty.clear();
+    for (const key of this.delayed.keys()) this.cancelDelay(key);
+    while (this.idleWorkers.size > 0) this.idleWorkers.shift()?.(undefined);
+    if (this.processing.size === 0) return Promise.resolve();
+    return new Promise((resolve) => {
+      this.resolveShutDown = resolve;
+    });
+  }
+
+  get depth(): number {
+    return this.ready.size;
+  }
+
+  get running(): number {
+    return this.processing.size;
+  }
+
+  secondsInProcessing(): readonly number[] {
+    return [...this.processing.values()].map((takenAt) => this.secondsSince(takenAt));
+  }
+
+  private markDirty(key: string, priority: Priority): void {
+    if (!this.dirty.has(key)) this.observer?.added?.();
+    if (this.dirty.get(key) !== 'normal') this.dirty.set(key, priority);
+  }
+
+  /** A key that is ready already can only rise in priority. */
+  private markReady(key: string, priority: Priority): void {
+    const current = this.ready.priorityOf(key);
+    if (current === 'normal' || current === priority) return;
+    if (current === undefined) this.observer?.added?.();
+    this.ready.push(key, priority, this.clock.monotonic());
+    this.observer?.depth?.(this.ready.size);
+    this.dispatch();
+  }
+
+  /** Gives the next ready key to the next idle worker, if there are both. */
+  private dispatch(): void {
+    if (this.idleWorkers.size === 0) return;
+    const next = this.ready.shift();
+    if (next === undefined) return;
+    const resolveTake = this.idleWorkers.shift();
+    this.processing.set(next.key, this.clock.monotonic());
+    this.observer?.depth?.(this.ready.size);
+    this.observer?.taken?.(this.secondsSince(next.since));
+    resolveTake?.(next.key);
+  }
+
+  private cancelDelay(key: string): void {
+    this.delayed.get(key)?.timer.cancel();
+    this.delayed.delete(key);
+  }
+
+  private secondsSince(time: number): number {
+    return (this.clock.monotonic() - time) / 1000;
+  }
+}
