@@ -5,7 +5,7 @@ import { type Clock, systemClock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
 import { demandOptions, has, isText, refuseMisspeltOptions } from '../process/demand-options.js';
-import { createLeaseLock } from './lease-lock.js';
+import { LeaseLock } from './lease-lock.js';
 
 /** The Lease that candidates compete for, and the timing of renewals. */
 export interface LeaderElectorOptions {
@@ -35,11 +35,11 @@ export interface LeaderElectorOptions {
 export interface Leadership {
   /** Aborts on shutdown or when the lease is lost. */
   readonly signal: AbortSignal;
-  /** The lease is lost: another may already lead. Abort whatever runs. */
+  /** Aborts when the lease is lost. Another process may already lead, so cancel all work. */
   readonly lost: AbortSignal;
   /**
-   * Is the lease still ours by our own clock? Ask before a write that must not come from a former
-   * leader.
+   * Whether the lease is still ours by our own clock. Check it before a write that must not come
+   * from a former leader.
    */
   isCurrent(): boolean;
 }
@@ -101,117 +101,150 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
     name: isText,
   });
   refuseMisspeltOptions('createLeaderElector', options, optionNames);
-  const {
-    leaseMilliseconds = 15_000,
-    renewDeadlineMilliseconds = 10_000,
-    retryMilliseconds = 2000,
-  } = options;
-  const {
-    clock = systemClock,
-    random = Math.random,
-    identity = `${hostname()}_${randomUUID()}`,
-    onFailure,
-  } = options;
-  if (
-    !(
-      leaseMilliseconds > renewDeadlineMilliseconds &&
-      renewDeadlineMilliseconds > retryMilliseconds * jitterFactor
-    )
-  ) {
+  const settings = resolveSettings(options);
+  // Half the deadline, so that one call that hangs cannot lose the lease.
+  const requestMilliseconds = settings.renewDeadlineMilliseconds / 2;
+  const lock = new LeaseLock({ ...options, ...settings, requestMilliseconds });
+  const candidate = new Candidate(lock, settings);
+
+  return {
+    identity: settings.identity,
+    run: (work, signal) => candidate.run(work, signal),
+    isLeader: () => candidate.isLeader(),
+    leader: () => lock.lastSeenHolder(),
+    check: () => (candidate.isLongExpired() ? 'the lease expired and was not renewed' : undefined),
+  };
+};
+
+type Settings = ReturnType<typeof resolveSettings>;
+type Work = (leadership: Leadership) => Promise<void>;
+
+function resolveSettings({
+  leaseMilliseconds = 15_000,
+  renewDeadlineMilliseconds = 10_000,
+  retryMilliseconds = 2000,
+  clock = systemClock,
+  random = Math.random,
+  identity = `${hostname()}_${randomUUID()}`,
+  onFailure,
+}: LeaderElectorOptions) {
+  const isTimingSafe =
+    leaseMilliseconds > renewDeadlineMilliseconds &&
+    renewDeadlineMilliseconds > retryMilliseconds * jitterFactor;
+  if (!isTimingSafe) {
     throw new RangeError(
       'leaseMilliseconds must exceed renewDeadlineMilliseconds, which must exceed 1.2 times retryMilliseconds',
     );
   }
-  // Half the deadline, so that one call that hangs cannot lose the lease.
-  const lock = createLeaseLock({
-    ...options,
-    identity,
-    leaseMilliseconds,
-    requestMilliseconds: renewDeadlineMilliseconds / 2,
-    clock,
-  });
-  let renewed: number | undefined;
+  const timing = { leaseMilliseconds, renewDeadlineMilliseconds, retryMilliseconds };
+  return { ...timing, clock, random, identity, onFailure };
+}
 
-  const attempt = async (signal: AbortSignal): Promise<boolean> => {
+/** This process in the election: it acquires the lease, renews it, and releases or loses it. */
+class Candidate {
+  /** When the last successful write was sent, in monotonic time. Undefined unless it leads. */
+  private renewedAt: number | undefined;
+
+  constructor(
+    private readonly lock: LeaseLock,
+    private readonly settings: Settings,
+  ) {}
+
+  async run(work: Work, signal: AbortSignal): Promise<'stopped' | 'lost'> {
+    const isAcquired = await this.acquire(signal);
+    return isAcquired ? this.lead(work, signal) : 'stopped';
+  }
+
+  isLeader(): boolean {
+    return this.renewedAt !== undefined;
+  }
+
+  isLongExpired(): boolean {
+    if (this.renewedAt === undefined) return false;
+    const { clock, leaseMilliseconds } = this.settings;
+    return clock.monotonic() - this.renewedAt > leaseMilliseconds + healthGraceMilliseconds;
+  }
+
+  /** Resolves with false if the signal aborts first. */
+  private async acquire(signal: AbortSignal): Promise<boolean> {
+    const { clock, retryMilliseconds, random } = this.settings;
+    while (!signal.aborted) {
+      // If the event loop was blocked when the answer came, the lease may have run out already.
+      if ((await this.tryAcquireOrRenew(signal)) && this.isWithinRenewDeadline()) return true;
+      await sleep(clock, retryMilliseconds * (1 + random() * jitterFactor), signal);
+    }
+    return false;
+  }
+
+  /** Renews until the work has ended, also during a shutdown, and only then releases the lease. */
+  private async lead(work: Work, shutdown: AbortSignal): Promise<'stopped' | 'lost'> {
+    const { onFailure } = this.settings;
+    const stopWork = new AbortController();
+    const lost = new AbortController();
+    const workEnded = new AbortController();
+    const stopListening = onAbort(shutdown, () => stopWork.abort());
+    const renewing = this.renewUntilLost(workEnded.signal).then(() => {
+      if (workEnded.signal.aborted) return;
+      this.renewedAt = undefined;
+      lost.abort();
+      stopWork.abort();
+    });
+    const isCurrent = () => this.isWithinRenewDeadline();
     try {
-      const from = await lock.attempt(signal);
-      if (from !== undefined) renewed = from;
-      return from !== undefined;
+      await Promise.race([
+        work({ signal: stopWork.signal, lost: lost.signal, isCurrent }),
+        this.waitForGraceAfterLoss(lost.signal, workEnded.signal),
+      ]);
+    } finally {
+      stopListening();
+      workEnded.abort();
+      await renewing;
+      this.renewedAt = undefined;
+      if (!lost.signal.aborted) {
+        await this.lock.release().catch((error: unknown) => onFailure?.(error));
+      }
+    }
+    return lost.signal.aborted ? 'lost' : 'stopped';
+  }
+
+  /** Resolves when the deadline has passed, another candidate holds the lease, or on the signal. */
+  private async renewUntilLost(signal: AbortSignal): Promise<void> {
+    const { clock, retryMilliseconds, identity } = this.settings;
+    while (!signal.aborted && this.isWithinRenewDeadline()) {
+      await sleep(clock, retryMilliseconds, signal);
+      if (signal.aborted || !this.isWithinRenewDeadline()) return;
+      await this.tryAcquireOrRenew(signal);
+      const holder = this.lock.lastSeenHolder();
+      if (holder !== undefined && holder !== identity) return;
+    }
+  }
+
+  /** Limits the wait for work that ignores the loss, because another candidate may soon lead. */
+  private waitForGraceAfterLoss(lost: AbortSignal, workEnded: AbortSignal): Promise<void> {
+    const { clock, leaseMilliseconds, renewDeadlineMilliseconds } = this.settings;
+    return new Promise((resolve) => {
+      onAbort(lost, () => {
+        void sleep(clock, leaseMilliseconds - renewDeadlineMilliseconds, workEnded).then(resolve);
+      });
+    });
+  }
+
+  private async tryAcquireOrRenew(signal: AbortSignal): Promise<boolean> {
+    const { onFailure } = this.settings;
+    try {
+      const sentAt = await this.lock.tryAcquireOrRenew(signal);
+      if (sentAt === undefined) return false;
+      this.renewedAt = sentAt;
+      return true;
     } catch (error) {
       if (!signal.aborted) onFailure?.(error);
       return false;
     }
-  };
-  const isCurrent = () =>
-    renewed !== undefined && clock.monotonic() - renewed < renewDeadlineMilliseconds;
+  }
 
-  const acquire = async (signal: AbortSignal): Promise<boolean> => {
-    while (!signal.aborted) {
-      // A loop that was blocked while the answer lay there may hold a lease that has run out by
-      // now.
-      if ((await attempt(signal)) && isCurrent()) return true;
-      await sleep(clock, retryMilliseconds * (1 + random() * jitterFactor), signal);
-    }
-    return false;
-  };
-
-  /** Resolves when the deadline passed without a renewal, or when told to stop. */
-  const renew = async (signal: AbortSignal): Promise<void> => {
-    while (!signal.aborted && isCurrent()) {
-      await sleep(clock, retryMilliseconds, signal);
-      if (signal.aborted || !isCurrent()) return;
-      await attempt(signal);
-      if (lock.holder() !== undefined && lock.holder() !== identity) return;
-    }
-  };
-
-  const afterLoss = (lost: AbortSignal, finished: AbortSignal): Promise<void> =>
-    new Promise((resolve) => {
-      const grace = leaseMilliseconds - renewDeadlineMilliseconds;
-      onAbort(lost, () => {
-        void sleep(clock, grace, finished).then(resolve);
-      });
-    });
-
-  const lead = async (
-    work: (leadership: Leadership) => Promise<void>,
-    stopping: AbortSignal,
-  ): Promise<'stopped' | 'lost'> => {
-    const stop = new AbortController();
-    const lost = new AbortController();
-    const finished = new AbortController();
-    const stopListening = onAbort(stopping, () => stop.abort());
-    const renewing = renew(finished.signal).then(() => {
-      if (finished.signal.aborted) return;
-      renewed = undefined;
-      lost.abort();
-      stop.abort();
-    });
-    try {
-      // Work that ignores the loss is not waited for beyond the moment at which another may lead.
-      await Promise.race([
-        work({ signal: stop.signal, lost: lost.signal, isCurrent }),
-        afterLoss(lost.signal, finished.signal),
-      ]);
-    } finally {
-      stopListening();
-      finished.abort();
-      await renewing;
-      renewed = undefined;
-      if (!lost.signal.aborted) await lock.release().catch((error: unknown) => onFailure?.(error));
-    }
-    return lost.signal.aborted ? 'lost' : 'stopped';
-  };
-
-  return {
-    identity,
-    run: async (work, signal) => ((await acquire(signal)) ? lead(work, signal) : 'stopped'),
-    isLeader: () => renewed !== undefined,
-    leader: lock.holder,
-    check: () =>
-      renewed !== undefined &&
-      clock.monotonic() - renewed > leaseMilliseconds + healthGraceMilliseconds
-        ? 'the lease expired and was not renewed'
-        : undefined,
-  };
-};
+  private isWithinRenewDeadline(): boolean {
+    if (this.renewedAt === undefined) return false;
+    const { clock, renewDeadlineMilliseconds } = this.settings;
+    return clock.monotonic() - this.renewedAt < renewDeadlineMilliseconds;
+  }
+}

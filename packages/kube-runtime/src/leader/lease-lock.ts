@@ -2,46 +2,121 @@ import { isKubeError } from '../client/error.js';
 import type { CallOptions, KubeClient } from '../client/port.js';
 import type { Clock } from '../clock/clock.js';
 import { startTimeLimit } from '../clock/time-limit.js';
-import { heldBy, type Lease, leases, type LeaseSpec, released } from './lease.js';
+import { type Lease, leases, type LeaseSpec, releasedSpec, specHeldBy } from './lease.js';
 
-export interface LeaseLockOptions {
+interface LeaseLockOptions {
   readonly client: Pick<KubeClient, 'get' | 'create' | 'replace'>;
   readonly namespace: string;
   readonly name: string;
   readonly identity: string;
   readonly leaseMilliseconds: number;
-  /** Limit of each request. */
+  /** Time limit of each request. */
   readonly requestMilliseconds: number;
   readonly clock: Clock;
 }
 
-/** The Lease object, and since when its record has not changed by our own clock. */
-export interface LeaseLock {
-  /**
-   * One attempt to take or to renew. Resolves with the moment (monotonic) from which the lease
-   * counts, or undefined when another holds it. Rejects with a `KubeError`.
-   */
-  attempt(signal: AbortSignal): Promise<number | undefined>;
-  /** Releases the lease if it is still ours. */
-  release(): Promise<void>;
-  /** Who held it when last seen. */
-  readonly holder: () => string | undefined;
+/** The spec of the Lease as this process last saw it. */
+interface ObservedSpec {
+  readonly json: string;
+  readonly holder: string | undefined;
+  /** When this process first saw this spec, in monotonic milliseconds. */
+  readonly since: number;
 }
 
-export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
-  const { client, namespace, name, identity, leaseMilliseconds, requestMilliseconds, clock } =
-    options;
-  const reference = { namespace, name };
-  /** What the next write builds on; undefined asks for a read. */
-  let lastLease: Lease | undefined;
-  let holder: string | undefined;
-  let seenRecord = '';
-  let unchangedSince = -Infinity;
+/** Reads and writes the Lease for one candidate. */
+export class LeaseLock {
+  /** The Lease that the next write builds on. If undefined, it must be read first. */
+  private cached: Lease | undefined;
+  private observed: ObservedSpec = { json: '', holder: undefined, since: -Infinity };
 
-  const limited = async <T>(
-    signal: AbortSignal | undefined,
-    send: (call: CallOptions) => Promise<T>,
-  ): Promise<T> => {
+  constructor(private readonly options: LeaseLockOptions) {}
+
+  /**
+   * Resolves with the monotonic time from which the lease counts, or with undefined if another
+   * candidate holds it. Rejects with a `KubeError`.
+   */
+  async tryAcquireOrRenew(signal: AbortSignal): Promise<number | undefined> {
+    // Renewing needs no read: the write carries the version of our own last write.
+    const isRenewal = this.cached?.spec?.holderIdentity === this.options.identity;
+    const current = isRenewal ? this.cached : await this.read(signal);
+    if (current?.spec !== undefined && this.isHeldByAnother(current.spec)) return undefined;
+    try {
+      return await this.writeAsHolder(current, signal);
+    } catch (error) {
+      // The write may have arrived all the same, or another candidate may have written first.
+      this.cached = undefined;
+      throw error;
+    }
+  }
+
+  /** Does nothing unless the lease is still ours. */
+  async release(): Promise<void> {
+    const { client, identity, clock } = this.options;
+    const current = this.cached ?? (await this.read());
+    if (current?.spec?.holderIdentity !== identity) return;
+    const lease: Lease = { ...current, spec: releasedSpec(current.spec, clock.now()) };
+    this.observe(await this.request((call) => client.replace<Lease>(leases, lease, call)));
+  }
+
+  lastSeenHolder(): string | undefined {
+    return this.observed.holder;
+  }
+
+  /**
+   * The clocks of two machines may differ, so `renewTime` is not compared with ours. A lease
+   * expires once we have seen it unchanged for its whole duration.
+   */
+  private isHeldByAnother({ holderIdentity = '', leaseDurationSeconds = 0 }: LeaseSpec): boolean {
+    const { identity, clock } = this.options;
+    if (holderIdentity === '' || holderIdentity === identity) return false;
+    return clock.monotonic() - this.observed.since < leaseDurationSeconds * 1000;
+  }
+
+  private async read(signal?: AbortSignal): Promise<Lease | undefined> {
+    const { client, namespace, name } = this.options;
+    try {
+      const get = (call: CallOptions) => client.get<Lease>(leases, { namespace, name }, call);
+      const lease = await this.request(get, signal);
+      this.observe(lease);
+      return lease;
+    } catch (error) {
+      if (isKubeError(error) && error.code === 404) return undefined;
+      throw error;
+    }
+  }
+
+  /** Resolves with the time of sending: others may see the write long before its answer comes. */
+  private async writeAsHolder(current: Lease | undefined, signal: AbortSignal): Promise<number> {
+    const { client, namespace, name, identity, leaseMilliseconds, clock } = this.options;
+    const sentAt = clock.monotonic();
+    const lease: Lease = {
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: { namespace, name },
+      ...current,
+      spec: specHeldBy(identity, current?.spec, Math.ceil(leaseMilliseconds / 1000), clock.now()),
+    };
+    const write = (call: CallOptions) =>
+      current === undefined
+        ? client.create<Lease>(leases, lease, call)
+        : client.replace<Lease>(leases, lease, call);
+    this.observe(await this.request(write, signal));
+    return sentAt;
+  }
+
+  private observe(lease: Lease): void {
+    const json = JSON.stringify(lease.spec ?? {});
+    this.cached = lease;
+    if (json === this.observed.json) return;
+    const holder = lease.spec?.holderIdentity || undefined;
+    this.observed = { json, holder, since: this.options.clock.monotonic() };
+  }
+
+  private async request(
+    send: (call: CallOptions) => Promise<Lease>,
+    signal?: AbortSignal,
+  ): Promise<Lease> {
+    const { clock, requestMilliseconds } = this.options;
     const limit = startTimeLimit(clock, requestMilliseconds, signal);
     try {
       // A client that knows the limit begins no retry that would outlast it.
@@ -49,76 +124,5 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
     } finally {
       limit.release();
     }
-  };
-
-  const observe = (lease: Lease) => {
-    const record = JSON.stringify(lease.spec ?? {});
-    if (record !== seenRecord) unchangedSince = clock.monotonic();
-    seenRecord = record;
-    lastLease = lease;
-    holder = lease.spec?.holderIdentity || undefined;
-  };
-
-  const read = async (signal?: AbortSignal): Promise<Lease | undefined> => {
-    try {
-      const lease = await limited(signal, (call) => client.get<Lease>(leases, reference, call));
-      observe(lease);
-      return lease;
-    } catch (error) {
-      if (isKubeError(error) && error.code === 404) return undefined;
-      throw error;
-    }
-  };
-
-  /**
-   * Clocks of different machines are never compared: only how long we have seen the record
-   * unchanged.
-   */
-  const isHeldByAnother = ({ holderIdentity = '', leaseDurationSeconds = 0 }: LeaseSpec): boolean =>
-    holderIdentity !== '' &&
-    holderIdentity !== identity &&
-    clock.monotonic() - unchangedSince < leaseDurationSeconds * 1000;
-
-  const write = async (current: Lease | undefined, signal: AbortSignal): Promise<number> => {
-    const from = clock.monotonic();
-    const spec = heldBy(identity, current?.spec, Math.ceil(leaseMilliseconds / 1000), clock.now());
-    const lease: Lease = {
-      apiVersion: 'coordination.k8s.io/v1',
-      kind: 'Lease',
-      metadata: reference,
-      ...current,
-      spec,
-    };
-    observe(
-      await limited(signal, (call) =>
-        current === undefined
-          ? client.create<Lease>(leases, lease, call)
-          : client.replace<Lease>(leases, lease, call),
-      ),
-    );
-    return from;
-  };
-
-  return {
-    attempt: async (signal) => {
-      // Renewing needs no read: the write carries the version of our own last write.
-      const current = lastLease?.spec?.holderIdentity === identity ? lastLease : await read(signal);
-      if (current?.spec !== undefined && isHeldByAnother(current.spec)) return undefined;
-      try {
-        return await write(current, signal);
-      } catch (error) {
-        // Whether this write arrived is unknown, or somebody wrote in between: read before the next
-        // one.
-        lastLease = undefined;
-        throw error;
-      }
-    },
-    release: async () => {
-      const held = lastLease ?? (await read());
-      if (held?.spec?.holderIdentity !== identity) return;
-      const lease: Lease = { ...held, spec: released(held.spec, clock.now()) };
-      observe(await limited(undefined, (call) => client.replace<Lease>(leases, lease, call)));
-    },
-    holder: () => holder,
-  };
-};
+  }
+}

@@ -21,11 +21,8 @@ export interface Lease extends KubeObject {
   readonly spec?: LeaseSpec;
 }
 
-/**
- * The record with which a candidate takes the lease, or renews its own: then the time of taking
- * stays.
- */
-export const heldBy = (
+/** The spec with which a candidate acquires the lease, or renews its own. */
+export const specHeldBy = (
   identity: string,
   before: LeaseSpec | undefined,
   leaseDurationSeconds: number,
@@ -43,8 +40,8 @@ export const heldBy = (
   };
 };
 
-/** The record that lets the next candidate in at once. */
-export const released = (before: LeaseSpec, now: number): LeaseSpec => ({
+/** Without a holder, the next candidate need not wait for the lease to expire. */
+export const releasedSpec = (before: LeaseSpec, now: number): LeaseSpec => ({
   ...before,
   holderIdentity: '',
   leaseDurationSeconds: 1,
