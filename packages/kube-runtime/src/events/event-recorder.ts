@@ -1,20 +1,11 @@
 import { hostname } from 'node:os';
-import { isKubeError } from '../client/error.js';
 import type { KubeClient } from '../client/port.js';
-import { createBackoff } from '../clock/backoff.js';
 import { type Clock, systemClock, type Timer } from '../clock/clock.js';
 import { microTime } from '../clock/micro-time.js';
 import { onAbort } from '../clock/on-abort.js';
-import { sleep } from '../clock/sleep.js';
-import {
-  type Event,
-  buildEvent,
-  eventReference,
-  events,
-  type Occurrence,
-  seriesKey,
-} from './event.js';
 import { demandOptions, has, isText, refuseMisspeltOptions } from '../process/demand-options.js';
+import { EventSender } from './event-sender.js';
+import { buildEvent, type Event, type Occurrence, type Reporter, seriesKey } from './event.js';
 import { createSpamFilter } from './spam-filter.js';
 
 /** The client that sends Events, and the names that they are reported under. */
@@ -38,9 +29,7 @@ export interface EventRecorderOptions {
 
 /** Sends Events in the background. */
 export interface EventRecorder {
-  /**
-   * Queues an event and returns immediately. Never throws. Repeats become a series on one Event.
-   */
+  /** Queues an event and returns at once. Never throws. Repeats become a series on one Event. */
   record(occurrence: Occurrence): void;
   /** Resolves when every event recorded so far has been sent or dropped. */
   flush(): Promise<void>;
@@ -50,22 +39,6 @@ export interface EventRecorder {
    */
   stop(signal?: AbortSignal): Promise<void>;
 }
-
-interface Series {
-  readonly event: Event;
-  count: number;
-  lastSeen: number;
-  written: number;
-  /** Count that the server knows. */
-  writtenCount: number;
-  readonly close: Timer;
-}
-
-const longestQueue = 1000;
-const mostSeries = 1000;
-const mostTries = 12;
-const refreshMilliseconds = 30 * 60 * 1000;
-const quietMilliseconds = 6 * 60 * 1000;
 
 /**
  * Creates a recorder of events.k8s.io/v1 Events. Events expire and can be lost, so programs must
@@ -101,134 +74,110 @@ export const createEventRecorder = (options: EventRecorderOptions): EventRecorde
     controller: options.reportingController,
     instance: options.reportingInstance ?? `${hostname()}-${process.pid}`,
   };
-  const isWelcome = createSpamFilter(clock);
-  const series = new Map<string, Series>();
-  const queue: (() => Promise<unknown>)[] = [];
-  const ended = new AbortController();
-  let draining: Promise<void> | undefined;
-
-  const trySend = async (send: () => Promise<unknown>): Promise<void> => {
-    const backoff = createBackoff({ clock, random, maximumMilliseconds: 10_000 });
-    for (let tries = 1; !ended.signal.aborted; tries++) {
-      try {
-        await send();
-        return;
-      } catch (error) {
-        if (tries >= mostTries || !isPassing(error)) return onDropped?.('refused', error);
-        await sleep(
-          clock,
-          Math.max(backoff.next(), isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0),
-          ended.signal,
-        );
-      }
-    }
-  };
-
-  const drain = async (): Promise<void> => {
-    for (let send = queue.shift(); send !== undefined; send = queue.shift()) await trySend(send);
-    draining = undefined;
-  };
-
-  const enqueue = (send: () => Promise<unknown>) => {
-    if (ended.signal.aborted || queue.length >= longestQueue) return onDropped?.('full');
-    queue.push(send);
-    draining ??= drain();
-  };
-
-  const writeSeries = (entry: Series) => {
-    entry.written = clock.monotonic();
-    entry.writtenCount = entry.count;
-    const { namespace, name = '' } = entry.event.metadata ?? {};
-    const state = { count: entry.count, lastObservedTime: microTime(entry.lastSeen) };
-    enqueue(async () => {
-      try {
-        await client.patch(
-          events,
-          { namespace, name },
-          { type: 'merge', body: { series: state } },
-          { signal: ended.signal },
-        );
-      } catch (error) {
-        // The Event expired meanwhile: the series goes on under a new object of the same name.
-        if (!isKubeError(error) || error.code !== 404) throw error;
-        await client.create<Event>(
-          events,
-          { ...entry.event, series: state },
-          { signal: ended.signal },
-        );
-      }
-    });
-  };
-
-  const closeSeries = (key: string) => {
-    const entry = series.get(key);
-    if (entry === undefined) return;
-    entry.close.cancel();
-    series.delete(key);
-    if (entry.count > entry.writtenCount) writeSeries(entry);
-  };
-
-  /** One timer per series that follows its last occurrence. */
-  const closeWhenQuiet = (key: string): Timer => {
-    let timer: Timer;
-    const check = () => {
-      const entry = series.get(key);
-      const left = entry === undefined ? 0 : entry.lastSeen + quietMilliseconds - clock.now();
-      if (left <= 0) closeSeries(key);
-      else timer = clock.startTimer(left, check);
-    };
-    timer = clock.startTimer(quietMilliseconds, check);
-    return { cancel: () => timer.cancel() };
-  };
-
-  const repeat = (entry: Series) => {
-    entry.count += 1;
-    entry.lastSeen = clock.now();
-    if (entry.count === 2 || clock.monotonic() - entry.written >= refreshMilliseconds) {
-      writeSeries(entry);
-    }
-  };
-
-  const begin = (key: string, occurrence: Occurrence) => {
-    const { uid, namespace, name, kind } = eventReference(occurrence.regarding);
-    if (!isWelcome(uid ?? `${kind}/${namespace ?? ''}/${name}`)) return onDropped?.('spam');
-    const event = buildEvent(occurrence, reporter, clock.now());
-    const oldest = series.keys().next();
-    if (series.size >= mostSeries && !oldest.done) closeSeries(oldest.value);
-    series.set(key, {
-      event,
-      count: 1,
-      lastSeen: clock.now(),
-      written: clock.monotonic(),
-      writtenCount: 1,
-      close: closeWhenQuiet(key),
-    });
-    enqueue(() => client.create<Event>(events, event, { signal: ended.signal }));
-  };
-
-  const flush = async (): Promise<void> => {
-    while (draining !== undefined) await draining;
-  };
+  const sender = new EventSender({ client, clock, random, onDropped });
+  const correlator = new EventCorrelator(sender, clock, reporter, () => onDropped?.('spam'));
 
   return {
     record: (occurrence) => {
-      if (ended.signal.aborted) return;
-      const key = seriesKey(occurrence);
-      const entry = series.get(key);
-      if (entry === undefined) begin(key, occurrence);
-      else repeat(entry);
+      if (!sender.isAborted()) correlator.record(occurrence);
     },
-    flush,
+    flush: () => sender.flush(),
     stop: async (signal) => {
-      [...series.keys()].forEach(closeSeries);
-      const stopListening = onAbort(signal, () => ended.abort());
-      await flush();
+      correlator.closeAll();
+      const stopListening = onAbort(signal, () => sender.abort());
+      await sender.flush();
       stopListening();
-      ended.abort();
+      sender.abort();
     },
   };
 };
 
-const isPassing = (error: unknown): boolean =>
-  isKubeError(error) &&
-  (error.code === 0 || error.code === 401 || error.code === 429 || error.code >= 500);
+/** The occurrences that share one Event. */
+interface Series {
+  readonly event: Event;
+  count: number;
+  /** By the wall clock, because it is written into the Event. */
+  lastObservedAt: number;
+  /** The count that was last passed to the sender, and the monotonic time of that. */
+  sent: { readonly count: number; readonly at: number };
+  quietTimer: Timer;
+}
+
+const maximumOpenSeries = 1000;
+/** While a series continues, its count is written this often. */
+const refreshMilliseconds = 30 * 60 * 1000;
+/** A series closes after this long without an occurrence. */
+const quietMilliseconds = 6 * 60 * 1000;
+
+/** Decides whether an occurrence becomes a new Event, counts toward a series, or is spam. */
+class EventCorrelator {
+  /** By `seriesKey`, the oldest first. */
+  private readonly openSeries = new Map<string, Series>();
+  private readonly passesSpamFilter: (occurrence: Occurrence) => boolean;
+
+  constructor(
+    private readonly sender: EventSender,
+    private readonly clock: Clock,
+    private readonly reporter: Reporter,
+    private readonly onSpam: () => void,
+  ) {
+    this.passesSpamFilter = createSpamFilter(clock);
+  }
+
+  record(occurrence: Occurrence): void {
+    const key = seriesKey(occurrence);
+    const series = this.openSeries.get(key);
+    if (series !== undefined) return this.countRepeat(series);
+    if (!this.passesSpamFilter(occurrence)) return this.onSpam();
+    this.open(key, occurrence);
+  }
+
+  closeAll(): void {
+    [...this.openSeries.keys()].forEach((key) => this.close(key));
+  }
+
+  private open(key: string, occurrence: Occurrence): void {
+    const event = buildEvent(occurrence, this.reporter, this.clock.now());
+    const oldest = this.openSeries.keys().next();
+    if (this.openSeries.size >= maximumOpenSeries && !oldest.done) this.close(oldest.value);
+    this.openSeries.set(key, {
+      event,
+      count: 1,
+      lastObservedAt: this.clock.now(),
+      sent: { count: 1, at: this.clock.monotonic() },
+      quietTimer: this.clock.startTimer(quietMilliseconds, () => this.closeIfQuiet(key)),
+    });
+    this.sender.create(event);
+  }
+
+  private countRepeat(series: Series): void {
+    series.count += 1;
+    series.lastObservedAt = this.clock.now();
+    const isFirstRepeat = series.count === 2;
+    const isRefreshDue = this.clock.monotonic() - series.sent.at >= refreshMilliseconds;
+    if (isFirstRepeat || isRefreshDue) this.sendCount(series);
+  }
+
+  /** A repeat does not restart the timer, so the series may have time left when it fires. */
+  private closeIfQuiet(key: string): void {
+    const series = this.openSeries.get(key);
+    if (series === undefined) return;
+    const left = series.lastObservedAt + quietMilliseconds - this.clock.now();
+    if (left <= 0) this.close(key);
+    else series.quietTimer = this.clock.startTimer(left, () => this.closeIfQuiet(key));
+  }
+
+  private close(key: string): void {
+    const series = this.openSeries.get(key);
+    if (series === undefined) return;
+    series.quietTimer.cancel();
+    this.openSeries.delete(key);
+    if (series.count > series.sent.count) this.sendCount(series);
+  }
+
+  private sendCount(series: Series): void {
+    const { event, count, lastObservedAt } = series;
+    series.sent = { count, at: this.clock.monotonic() };
+    this.sender.updateSeries(event, { count, lastObservedTime: microTime(lastObservedAt) });
+  }
+}

@@ -47,14 +47,20 @@ export interface Event extends KubeObject {
   readonly series?: { readonly count: number; readonly lastObservedTime: string };
 }
 
-const longestNote = 1024;
-const longestName = 253;
+export interface Reporter {
+  readonly controller: string;
+  readonly instance: string;
+}
+
+const maximumNoteBytes = 1024;
+const maximumNameLength = 253;
 
 /** Cuts at a number of bytes, never inside a character. */
 const cutBytes = (text: string, maximum: number): string => {
   const bytes = Buffer.from(text, 'utf8');
   if (bytes.length <= maximum) return text;
   let end = maximum;
+  // In UTF-8, a byte of the form 10xxxxxx continues a character.
   while (end > 0 && ((bytes[end] ?? 0) & 0xc0) === 0x80) end -= 1;
   return bytes.subarray(0, end).toString('utf8');
 };
@@ -74,28 +80,24 @@ export const eventReference = (object: KubeObject | EventReference): EventRefere
 };
 
 /**
- * The Event object for one occurrence. It lies in its object's namespace, or in `default` for
+ * The Event object for one occurrence. It goes into its object's namespace, or in `default` for
  * objects without one.
  */
-export const buildEvent = (
-  occurrence: Occurrence,
-  reporter: { readonly controller: string; readonly instance: string },
-  now: number,
-): Event => {
+export const buildEvent = (occurrence: Occurrence, reporter: Reporter, now: number): Event => {
   const regarding = eventReference(occurrence.regarding);
   const suffix = `.${randomUUID().replaceAll('-', '').slice(0, 16)}`;
-  const name = `${regarding.name.slice(0, longestName - suffix.length).replace(/[-.]+$/, '')}${suffix}`;
+  const prefix = regarding.name.slice(0, maximumNameLength - suffix.length).replace(/[-.]+$/, '');
   return {
     apiVersion: 'events.k8s.io/v1',
     kind: 'Event',
-    metadata: { name, namespace: regarding.namespace ?? 'default' },
+    metadata: { name: `${prefix}${suffix}`, namespace: regarding.namespace ?? 'default' },
     eventTime: microTime(now),
     regarding,
     ...(occurrence.related !== undefined && { related: eventReference(occurrence.related) }),
     type: occurrence.type,
     reason: occurrence.reason,
     action: occurrence.action,
-    note: cutBytes(occurrence.note, longestNote),
+    note: cutBytes(occurrence.note, maximumNoteBytes),
     reportingController: reporter.controller,
     reportingInstance: reporter.instance.slice(0, 128),
   };
