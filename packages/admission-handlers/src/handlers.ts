@@ -14,7 +14,6 @@ import {
   type ShootRule,
   type ShootUpdate,
   type StructureKind,
-  toStatus,
   validateCloudProfile,
   validateMachineDeployment,
   validateNamespacedCloudProfile,
@@ -30,6 +29,7 @@ import {
 } from './options.js';
 import { type AdmissionRequest, allowed, type Handler, type Verdict } from './review.js';
 import { judgeWithMissingDefaults } from './server-defaults.js';
+import { isExempt, toVerdict } from './verdict.js';
 
 /**
  * Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each
@@ -59,9 +59,7 @@ export interface AsyncShootHandlerOptions<
 
 type Profile = Input<CloudProfile> | Input<NamespacedCloudProfile> | undefined;
 
-/**
- * What `shootHandler` takes: `AsyncShootHandlerOptions` with a lookup of either kind of profile.
- */
+/** `AsyncShootHandlerOptions` with a lookup of either kind of profile. */
 interface AnyShootHandlerOptions extends Omit<ShootHandlerOptions<ShootRule>, 'cloudProfileOf'> {
   /**
    * Looks up the profile that a Shoot names, as `findCloudProfile` of `validation` does. If the
@@ -70,8 +68,7 @@ interface AnyShootHandlerOptions extends Omit<ShootHandlerOptions<ShootRule>, 'c
   readonly cloudProfileOf: (shoot: Shoot) => Profile | PromiseLike<Profile>;
 }
 
-export const passes = ({ operation, subResource }: AdmissionRequest): boolean =>
-  operation === 'DELETE' || operation === 'CONNECT' || Boolean(subResource);
+const gardenerGroup = 'core.gardener.cloud';
 
 /**
  * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes,
@@ -99,43 +96,60 @@ export function shootHandler(options: AnyShootHandlerOptions): Handler {
   requireKnownKeys(options, ['cloudProfileOf', 'optionsOf', ...shootOptionNames], 'option');
   const readOptions = createOptionsReader(optionsOf, fixed, shootOptionNames);
   return (request) => {
-    if (passes(request)) return allowed;
+    if (isExempt(request)) return allowed;
     const shoot = (request.object ?? null) as Shoot;
-    const old = request.operation === 'CREATE' ? undefined : (request.oldObject ?? {});
-    const change = { old: old ?? null, shoot, userInfo: request.userInfo };
+    const old = request.operation === 'CREATE' ? null : (request.oldObject ?? {});
+    const change = { old, shoot, userInfo: request.userInfo };
     const settings = { ...readOptions(), causes: 'first', unknownFields: 'ignore' } as const;
     const answer = (errors: readonly FieldError[]) =>
-      firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);
-    const judge = (cloudProfile: unknown): Verdict => {
-      const errors = judgeWithMissingDefaults({ ...change, cloudProfile }, settings);
-      if (errors.length > 0) return answer(errors);
-      const unusable = profileErrors(shoot, cloudProfile);
-      return unusable.length > 0 && needsProfile(shoot, old) ? answer(unusable) : allowed;
-    };
-    // The lookup may have failed because the Shoot is malformed, which is then the better answer.
-    const recover = (failure: unknown): Verdict => {
-      const errors = judgeWithMissingDefaults(change, { ...settings, allowMissingProfile: true });
-      if (errors.length === 0) throw failure;
-      return answer(errors);
-    };
+      toVerdict(request, { kind: 'Shoot', group: gardenerGroup }, errors);
+    const onProfile = (profile: unknown) => answer(findShootErrors(change, profile, settings));
+    const onFailure = (failure: unknown) => answer(explainFailedLookup(change, failure, settings));
+
     let profileOrPromise: unknown;
     try {
       profileOrPromise = cloudProfileOf(shoot);
     } catch (failure) {
-      return recover(failure);
+      return onFailure(failure);
     }
     return isPromise(profileOrPromise)
-      ? Promise.resolve(profileOrPromise).then(judge, recover)
-      : judge(profileOrPromise);
+      ? Promise.resolve(profileOrPromise).then(onProfile, onFailure)
+      : onProfile(profileOrPromise);
   };
 }
 
+interface ShootChange {
+  readonly shoot: Shoot;
+  /** Null if the Shoot is new. */
+  readonly old: Partial<Shoot> | null;
+  readonly userInfo: AdmissionRequest['userInfo'];
+}
+
+type JudgeSettings = Parameters<typeof judgeWithMissingDefaults>[1];
+
+function findShootErrors(change: ShootChange, cloudProfile: unknown, settings: JudgeSettings) {
+  const errors = judgeWithMissingDefaults({ ...change, cloudProfile }, settings);
+  if (errors.length > 0) return errors;
+  const unusable = profileErrors(change.shoot, cloudProfile);
+  return unusable.length > 0 && needsProfile(change) ? unusable : [];
+}
+
 /**
- * A server has every Shoot's profile, so a webhook asks for it more often than `judgeShoot` does.
- * But a Shoot whose profile is gone must still be able to lose its finalizers.
+ * The lookup may have failed because the Shoot is malformed, and its errors are then the better
+ * answer. If it has none, this throws the failure.
  */
-const needsProfile = ({ metadata, spec }: Shoot, old: Partial<Shoot> | undefined): boolean =>
-  old === undefined || (!metadata?.deletionTimestamp && !semanticallyEqual(old.spec, spec));
+function explainFailedLookup(change: ShootChange, failure: unknown, settings: JudgeSettings) {
+  const errors = judgeWithMissingDefaults(change, { ...settings, allowMissingProfile: true });
+  if (errors.length === 0) throw failure;
+  return errors;
+}
+
+/**
+ * A server has every Shoot's profile, so a webhook requires it in more cases than `judgeShoot`
+ * does. But a Shoot whose profile is gone must still be able to lose its finalizers.
+ */
+const needsProfile = ({ shoot, old }: ShootChange): boolean =>
+  old === null || (!shoot.metadata?.deletionTimestamp && !semanticallyEqual(old.spec, shoot.spec));
 
 /**
  * Judges the Kubernetes and machine image versions of CloudProfiles.
@@ -144,17 +158,14 @@ const needsProfile = ({ metadata, spec }: Shoot, old: Partial<Shoot> | undefined
  */
 export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler {
   const readOptions = createOptionsReader(optionsOf);
-  return (request) =>
-    passes(request)
-      ? allowed
-      : firstRefusal(request, { kind: 'CloudProfile', group: 'core.gardener.cloud' }, [
-          () => structure('CloudProfile', request),
-          () =>
-            validateCloudProfile(request.object as CloudProfile, {
-              ...readOptions(),
-              old: request.oldObject as CloudProfile,
-            }),
-        ]);
+  return (request) => {
+    if (isExempt(request)) return allowed;
+    const kind = { kind: 'CloudProfile', group: gardenerGroup } as const;
+    const malformed = structureErrors(kind, request);
+    if (malformed.length > 0) return toVerdict(request, kind, malformed);
+    const options = { ...readOptions(), old: request.oldObject as CloudProfile };
+    return toVerdict(request, kind, validateCloudProfile(request.object as CloudProfile, options));
+  };
 }
 
 /**
@@ -174,19 +185,17 @@ export function namespacedCloudProfileHandler(
   requireFunction('parentOf', parentOf);
   const readOptions = createOptionsReader(optionsOf);
   return (request) => {
-    if (passes(request)) return allowed;
+    if (isExempt(request)) return allowed;
+    const kind = { kind: 'NamespacedCloudProfile', group: gardenerGroup } as const;
+    const malformed = structureErrors(kind, request);
+    if (malformed.length > 0) return toVerdict(request, kind, malformed);
+
     const profile = request.object as NamespacedCloudProfile;
     const old = request.oldObject as NamespacedCloudProfile | null | undefined;
-    const answer = (errors: readonly FieldError[]) =>
-      firstRefusal(request, { kind: 'NamespacedCloudProfile', group: 'core.gardener.cloud' }, [
-        () => errors,
-      ]);
     const judge = (parent: CloudProfile | undefined): Verdict => {
       const change = { profile, ...(old ? { old } : {}), parent: parent ?? {} };
-      return answer(validateNamespacedCloudProfile(change, readOptions()));
+      return toVerdict(request, kind, validateNamespacedCloudProfile(change, readOptions()));
     };
-    const malformed = structure('NamespacedCloudProfile', request);
-    if (malformed.length > 0) return answer(malformed);
     const parentOrPromise = parentOf(profile);
     return isPromise(parentOrPromise)
       ? Promise.resolve(parentOrPromise).then(judge)
@@ -202,49 +211,16 @@ export function namespacedCloudProfileHandler(
  */
 export function machineDeploymentHandler(optionsOf: OptionsOf = () => ({})): Handler {
   const readOptions = createOptionsReader(optionsOf);
-  return (request) =>
-    passes(request)
-      ? allowed
-      : firstRefusal(request, { kind: 'MachineDeployment', group: 'machine.sapcloud.io' }, [
-          () => structure('MachineDeployment', request),
-          () => validateMachineDeployment(request.object as MachineDeployment, readOptions()),
-        ]);
+  return (request) => {
+    if (isExempt(request)) return allowed;
+    const kind = { kind: 'MachineDeployment', group: 'machine.sapcloud.io' } as const;
+    const malformed = structureErrors(kind, request);
+    if (malformed.length > 0) return toVerdict(request, kind, malformed);
+    const deployment = request.object as MachineDeployment;
+    return toVerdict(request, kind, validateMachineDeployment(deployment, readOptions()));
+  };
 }
 
-const structure = (kind: StructureKind, { object }: AdmissionRequest): readonly FieldError[] =>
+/** The rules assume that an object has none of these. */
+const structureErrors = ({ kind }: { kind: StructureKind }, { object }: AdmissionRequest) =>
   checkStructure(kind, object, { unknownFields: 'ignore' });
-
-/** An object with thousands of bad entries would get an answer many times its size. */
-const mostCauses = 100;
-
-/** Later checks may assume that the earlier ones passed. */
-export function firstRefusal(
-  request: AdmissionRequest,
-  kind: { readonly kind: string; readonly group: string },
-  checks: readonly (() => readonly FieldError[])[],
-): Verdict {
-  for (const check of checks) {
-    const errors = check();
-    if (errors.length === 0) continue;
-    const { code, reason, details, ...status } = toStatus(
-      kind,
-      nameOf(request),
-      errors.slice(0, mostCauses),
-    );
-    const message =
-      errors.length > mostCauses
-        ? `${status.message}, and ${errors.length - mostCauses} more errors`
-        : status.message;
-    const causes = details.causes.map((cause, index) => ({
-      ...cause,
-      message: `${cause.message} (rule ${errors[index]?.rule ?? 'unknown'})`,
-    }));
-    return { allowed: false, status: { code, reason, message, details: { ...details, causes } } };
-  }
-  return allowed;
-}
-
-const nameOf = ({ name, object }: AdmissionRequest): string =>
-  name ??
-  (object as { readonly metadata?: { readonly name?: string } } | undefined)?.metadata?.name ??
-  '';

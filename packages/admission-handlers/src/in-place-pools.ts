@@ -1,12 +1,12 @@
 import type { InPlacePool } from '@gardener-inplace/api';
 import { requireKind } from '@gardener-inplace/api/internal';
 import { type InPlacePoolSurroundings, semanticallyEqual } from '@gardener-inplace/validation';
-import { firstRefusal, passes } from './handlers.js';
 import { requireFunction } from './options.js';
 import { judgeInPlacePool } from './pool-verdict.js';
 import { allowed, type Handler, withWarnings } from './review.js';
+import { isExempt, toVerdict } from './verdict.js';
 
-const notRead =
+const judgedAloneWarning =
   'the nodes and the other pools could not be read, so only the controller checks the version and the order';
 
 /**
@@ -24,21 +24,18 @@ export function inPlacePoolHandler(
 ): Handler {
   requireFunction('surroundingsOf', surroundingsOf);
   return async (request) => {
-    if (passes(request)) return allowed;
+    if (isExempt(request)) return allowed;
     const pool = request.object as InPlacePool;
     const old = request.oldObject as InPlacePool | null | undefined;
     // Stopping a rollout must not depend on reading the cluster.
-    const keepsSpec =
+    const changesAtMostPause =
       old && semanticallyEqual({ ...old.spec, paused: true }, { ...pool?.spec, paused: true });
-    const surroundings = keepsSpec ? {} : await surroundingsOf();
-    // Spread into the options, a list or an object of another kind would not be recognized.
+    const surroundings = changesAtMostPause ? {} : await surroundingsOf();
+    // Once it is spread, `judgeInPlacePool` could not see that this was a list or another kind.
     if (surroundings) requireKind(surroundings, 'set of options');
     const { newErrors, warnings } = judgeInPlacePool(pool, { ...surroundings, old });
-    const verdict = firstRefusal(
-      request,
-      { kind: 'InPlacePool', group: 'inplace.gardener.cloud' },
-      [() => newErrors],
-    );
-    return withWarnings(verdict, surroundings ? warnings : [...warnings, notRead]);
+    const kind = { kind: 'InPlacePool', group: 'inplace.gardener.cloud' };
+    const verdict = toVerdict(request, kind, newErrors);
+    return withWarnings(verdict, surroundings ? warnings : [...warnings, judgedAloneWarning]);
   };
 }
