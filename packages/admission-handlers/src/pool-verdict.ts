@@ -1,5 +1,5 @@
-// The one verdict on an InPlacePool. It is here because it needs `validation` and `rollout`, and
-// neither may carry the other's weight.
+// An InPlacePool is judged by `validation`, and its policy by `rollout`. They meet here, so that
+// the bundle of neither package has to include the other.
 import type { InPlacePool, Input } from '@gardener-inplace/api';
 import {
   isRecord,
@@ -37,9 +37,7 @@ export interface InPlacePoolVerdict extends InPlacePoolReview {
 export function judgeInPlacePool(
   given: Input<InPlacePool>,
   options: InPlacePoolSurroundings & {
-    /**
-     * The stored pool that this one replaces, and whose status it keeps. Default: the pool is new.
-     */
+    /** The stored pool that this one replaces, keeping its status. Default: the pool is new. */
     readonly old?: Input<InPlacePool> | null | undefined;
   } = {},
 ): InPlacePoolVerdict {
@@ -54,15 +52,15 @@ export function judgeInPlacePool(
   // Nodes come and go, and one with another version must not keep the pool's other fields from
   // being changed.
   const keepsVersion = pool?.spec?.kubernetesVersion === old.spec?.kubernetesVersion;
-  const kept = [
-    ...keptErrors(review.errors, pool, old, reviewWithPolicy(old, surroundings)),
+  const existing = [
+    ...findExistingErrors(review.errors, pool, old, reviewWithPolicy(old, surroundings)),
     ...(keepsVersion ? review.versionErrors : []),
   ];
   return {
     ...review,
-    newErrors: errors.filter((error) => !kept.includes(error)),
+    newErrors: errors.filter((error) => !existing.includes(error)),
     warnings: [
-      ...kept.map(({ field, detail }) => `${field}: is still invalid: ${detail}`),
+      ...existing.map(({ field, detail }) => `${field}: is still invalid: ${detail}`),
       ...review.warnings,
     ],
   };
@@ -73,20 +71,20 @@ function reviewWithPolicy(
   surroundings: InPlacePoolSurroundings,
 ): InPlacePoolReview {
   const review = reviewInPlacePool(pool, surroundings);
-  const written = pool?.spec?.policy;
-  if (!isRecord(written)) return review;
-  const policy = checkPolicy(written);
+  const writtenPolicy = pool?.spec?.policy;
+  if (!isRecord(writtenPolicy)) return review;
+  const policy = checkPolicy(writtenPolicy);
   if (!policy.ok) {
     return { ...review, errors: [...review.errors, ...policy.errors.map(asFieldError)] };
   }
-  const ofKeys = policyWarnings(
+  const keyWarnings = policyWarnings(
     policy.value,
     'nodes',
     pool.spec?.orchestrationType === 'Manual' ? 'Manual' : 'Auto',
   );
   const warnings = [
-    ...ofKeys.map(({ detail, help }) => `${detail}; ${help}`),
-    ...bareSelector(policy.value.drainPodSelector),
+    ...keyWarnings.map(({ detail, help }) => `${detail}; ${help}`),
+    ...selectorWarnings(policy.value.drainPodSelector),
   ];
   const { errors, versionErrors, refusals } = review;
   return {
@@ -97,7 +95,7 @@ function reviewWithPolicy(
   };
 }
 
-/** It has no value, because that might be a secret. */
+/** The error leaves out the bad value, which might be a secret. */
 const asFieldError = ({ code, field, detail }: PolicyError): FieldError => ({
   rule: code,
   type: 'Invalid',
@@ -106,53 +104,65 @@ const asFieldError = ({ code, field, detail }: PolicyError): FieldError => ({
   params: {},
 });
 
-/** A single word is more often a slip than the key of a label. */
-const bareSelector = (text = 'none'): readonly string[] =>
-  text !== 'none' && /^[\w-]+$/.test(text)
+/** A selector of one word is more often a mistake than the key of a label. */
+const selectorWarnings = (selector = 'none'): readonly string[] =>
+  selector !== 'none' && /^[\w-]+$/.test(selector)
     ? [
-        `drainPodSelector drains only pods that have a label named ${text}; to drain no pod, write none`,
+        `drainPodSelector drains only pods that have a label named ${selector}; to drain no pod, write none`,
       ]
     : [];
 
 /** After an error of these rules, `reviewInPlacePool` checks no others. */
-const decisiveRules = ['STRUCTURE-01', 'V-POOL-01'];
+const hidingRules = ['STRUCTURE-01', 'V-POOL-01'];
 
 /**
  * The errors that the stored pool has too. Each stored error matches only one of them, so a copy of
  * a bad entry counts as a new error.
  */
-function keptErrors(
+function findExistingErrors(
   errors: readonly FieldError[],
   pool: unknown,
   old: unknown,
-  before: InPlacePoolReview,
+  oldReview: InPlacePoolReview,
 ): readonly FieldError[] {
-  const stored = before.errors.map((error) => buildErrorKey(error, old));
-  const hiding = before.errors.filter(({ rule }) => decisiveRules.includes(rule));
-  const onlyMends =
-    hiding.length > 0 && sameContent(specBeside(pool, hiding), specBeside(old, hiding));
+  const unmatched = oldReview.errors.map((error) => buildErrorKey(error, old));
+  const mayRevealErrors = onlyMendsHidingErrors(pool, old, oldReview.errors);
   return errors.filter((error) => {
-    const index = stored.indexOf(buildErrorKey(error, pool));
-    if (index >= 0) stored.splice(index, 1);
-    const wasHidden =
-      onlyMends &&
-      error.rule !== 'POLICY_INVALID' &&
-      sameContent(valueAt(pool, error.field), valueAt(old, error.field));
-    return index >= 0 || wasHidden;
+    const index = unmatched.indexOf(buildErrorKey(error, pool));
+    if (index >= 0) {
+      unmatched.splice(index, 1);
+      return true;
+    }
+    // The policy is checked apart from the other rules, so its errors are never hidden.
+    if (!mayRevealErrors || error.rule === 'POLICY_INVALID') return false;
+    return sameContent(valueAt(pool, error.field), valueAt(old, error.field));
   });
 }
 
-/** The fields of the spec that none of these errors is about. */
-function specBeside(pool: unknown, errors: readonly FieldError[]): object {
-  const named = ['paused', ...errors.map(({ field }) => field.split(/[.[]/)[1])];
+/**
+ * Whether the write changes only fields whose errors have hidden others. The errors that it reveals
+ * in unchanged fields are then not its fault.
+ */
+function onlyMendsHidingErrors(
+  pool: unknown,
+  old: unknown,
+  oldErrors: readonly FieldError[],
+): boolean {
+  const hiding = oldErrors.filter(({ rule }) => hidingRules.includes(rule));
+  return hiding.length > 0 && sameContent(specWithout(pool, hiding), specWithout(old, hiding));
+}
+
+/** The spec without `paused`, and without the fields that these errors are about. */
+function specWithout(pool: unknown, errors: readonly FieldError[]): object {
+  const omitted = ['paused', ...errors.map(({ field }) => field.split(/[.[]/)[1])];
   return Object.fromEntries(
-    Object.entries(valueAt(pool, 'spec') ?? {}).filter(([key]) => !named.includes(key)),
+    Object.entries(valueAt(pool, 'spec') ?? {}).filter(([key]) => !omitted.includes(key)),
   );
 }
 
 /**
- * An error stays the same when its entry moves in a list, or the list or object that it is about is
- * edited. Another bad value is new.
+ * Two errors with the same key count as the same. The key survives when an entry moves in its list,
+ * or when a bad list or object is edited. It changes with a bad string or number.
  */
 function buildErrorKey({ rule, field, detail }: FieldError, pool: unknown): string {
   const value = valueAt(pool, field);
@@ -165,8 +175,8 @@ function buildErrorKey({ rule, field, detail }: FieldError, pool: unknown): stri
 }
 
 /**
- * Keys may contain dots, so the path cannot be split. It may also lead into a string, such as a
- * window in its short form.
+ * The value at the field path of an error. Keys may contain dots, so the path cannot be split. It
+ * may also lead into a string, such as a window in its short form.
  */
 function valueAt(value: unknown, field: string): unknown {
   if (field === '' || typeof value !== 'object' || value === null) return value;
