@@ -31,12 +31,12 @@ interface HandlerInput extends Omit<DeclaredFeaturesHandlerOptions, 'nodes'> {
  * don't read are ignored.
  */
 export function misspeltGates(featureGates: unknown): readonly string[] {
-  const ofFeatures = forVersion('latest').features.flatMap(
+  const gatesOfFeatures = forVersion('latest').features.flatMap(
     ({ requirements }) => requirements.featureGates ?? [],
   );
   return nearMisses(
     featureGates,
-    ['InPlaceNodeUpdates', 'NodeDeclaredFeatures', ...ofFeatures],
+    ['InPlaceNodeUpdates', 'NodeDeclaredFeatures', ...gatesOfFeatures],
     'feature gate',
   );
 }
@@ -78,7 +78,7 @@ export function declaredFeaturesHandler(options: HandlerInput): Handler {
   };
 }
 
-/** Throws at startup what would otherwise fail every request. */
+/** Makes trial calls, so that a bad `server` throws at startup instead of in each request. */
 function requireServer(server: Component): void {
   const [typo] = misspeltGates(server.featureGates);
   if (typo !== undefined) throw new TypeError(typo);

@@ -2,3 +2,4 @@
 // tests. A package that imports them depends on the exact version of this one.
 
 export { misspeltGates } from './declared-features.js';
+export { poolsOf, type Unchecked } from './server-defaults.js';

@@ -16,11 +16,9 @@ const commonOptionNames: OptionNames = ['now', 'featureGates', 'vocabulary', 'st
 export const shootOptionNames: OptionNames = [...commonOptionNames, 'rules'];
 
 export function requireFunction(name: string, value: unknown): void {
-  if (typeof value !== 'function') {
-    throw new TypeError(
-      `the option "${name}" ${value === undefined ? 'is required: pass' : 'must be'} a function`,
-    );
-  }
+  if (typeof value === 'function') return;
+  const demand = value === undefined ? 'is required: pass' : 'must be';
+  throw new TypeError(`the option "${name}" ${demand} a function`);
 }
 
 type OptionsReader = () => ShootOptions & Pick<JudgeShootOptions, 'now'>;
@@ -52,7 +50,7 @@ export function createOptionsReader(
   };
 }
 
-/** The source of the options may not be loaded yet. If it fails later, requests are denied. */
+/** What `optionsOf` reads may not be loaded yet. If it still throws later, requests are denied. */
 function readAtStart(optionsOf: () => ShootOptions): ShootOptions | undefined {
   try {
     return optionsOf();

@@ -42,9 +42,7 @@ export interface AdmissionReview {
   readonly kind: 'AdmissionReview';
   /** What the API server asks: the operation, and the new and the stored object. */
   readonly request?: AdmissionRequest;
-  /**
-   * The verdict. Send the whole review back as JSON with the HTTP status 200, also for a denial.
-   */
+  /** The verdict. Send the whole review back as JSON with HTTP status 200, also for a denial. */
   readonly response?: {
     readonly uid: string;
     readonly allowed: boolean;
@@ -104,7 +102,7 @@ export async function answerReview(
   if (request === undefined) {
     onFailure?.(new TypeError('answerReview needs a parsed AdmissionReview with a request'), uid);
   }
-  const verdict = request === undefined ? failed : await judge(request, handler, onFailure);
+  const verdict = request === undefined ? internalError : await judge(request, handler, onFailure);
   const warnings = verdict.warnings?.map(shortenWarning);
   return {
     apiVersion: 'admission.k8s.io/v1',
@@ -131,7 +129,7 @@ async function judge(
     return await handler(request);
   } catch (error) {
     onFailure?.(error, request.uid);
-    return failed;
+    return internalError;
   }
 }
 
@@ -149,7 +147,7 @@ function findNestingProblem({
 }
 
 /** The cause is only logged. The client learns just that nothing was stored. */
-const failed: Verdict = {
+const internalError: Verdict = {
   allowed: false,
   status: { code: 500, reason: 'InternalError', message: 'the request could not be checked' },
 };

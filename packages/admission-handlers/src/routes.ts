@@ -48,7 +48,7 @@ export function extenderRoute(
   nodes?: Pick<ClusterNodes<Input<Node>>, 'get'>,
   isReady: () => boolean = () => true,
 ): Route {
-  // A mistake must stop the program at its start, not fail every request.
+  // A trial call, so that a bad `scheduler` throws at startup instead of in each request.
   preFilter({ spec: { containers: [] } }, scheduler);
   return (body) => {
     const problem = nestingProblem(body, 'the body');

@@ -3,8 +3,8 @@
 import { isManualInPlace, type Shoot, type ShootWorker } from '@gardener-inplace/api';
 import { type FieldError, judgeShoot } from '@gardener-inplace/validation';
 
-/** Any part may be missing or of another type. */
-type Unchecked<T> = Partial<T> | null | undefined;
+/** An object whose structure is not checked yet: any part may be missing or of another type. */
+export type Unchecked<T> = Partial<T> | null | undefined;
 
 /** Returns the errors of `judgeShoot`, with defaults only if the server has left them out. */
 export function judgeWithMissingDefaults(
@@ -23,7 +23,7 @@ export function judgeWithMissingDefaults(
 
   // A plain CRD stores what it is sent. If a version could be dropped and later set again, the step
   // between the two would never be judged.
-  if (old && opensOrClosesVersion(old, shoot)) return judgeAsSent();
+  if (old && changesIncompleteVersion(old, shoot)) return judgeAsSent();
 
   // Gardener reads a version such as 1.37.0-rc.1 as "any 1.x", and replaces it. A plain CRD stores
   // it, so a verdict on the replacement would be about another Shoot.
@@ -36,7 +36,7 @@ export function judgeWithMissingDefaults(
 export function hasServerDefaults(shoot: unknown): boolean {
   const spec = (shoot as Unchecked<Shoot>)?.spec;
   if (!spec?.['purpose']) return false;
-  return isComplete(spec.kubernetes?.version) && poolsOf(shoot).every(isDefaultedPool);
+  return isCompleteVersion(spec.kubernetes?.version) && poolsOf(shoot).every(isDefaultedPool);
 }
 
 function isDefaultedPool(pool: Unchecked<ShootWorker>): boolean {
@@ -47,24 +47,25 @@ function isDefaultedPool(pool: Unchecked<ShootWorker>): boolean {
   return hasLimits || isManualInPlace(pool.updateStrategy);
 }
 
-/** Whether one of the two Shoots has a version that the other leaves to the server. */
-function opensOrClosesVersion(old: unknown, shoot: unknown): boolean {
-  const controlPlaneOf = (each: unknown) => (each as Unchecked<Shoot>)?.spec?.kubernetes?.version;
+/** Whether a version changes, and is missing or incomplete before or after the change. */
+function changesIncompleteVersion(old: unknown, shoot: unknown): boolean {
   const storedPools = new Map(poolsOf(old).map((pool) => [pool?.name, pool]));
-  const steps = [[controlPlaneOf(old), controlPlaneOf(shoot)]];
+  const changes = [[controlPlaneVersionOf(old), controlPlaneVersionOf(shoot)]];
   for (const pool of poolsOf(shoot)) {
     const before = storedPools.get(pool?.name);
     if (!before) continue;
-    steps.push([before.machine?.image?.version, pool?.machine?.image?.version]);
-    steps.push([
-      before.kubernetes?.version ?? controlPlaneOf(old),
-      pool?.kubernetes?.version ?? controlPlaneOf(shoot),
+    changes.push([before.machine?.image?.version, pool?.machine?.image?.version]);
+    changes.push([
+      before.kubernetes?.version ?? controlPlaneVersionOf(old),
+      pool?.kubernetes?.version ?? controlPlaneVersionOf(shoot),
     ]);
   }
-  return steps.some(([from, to]) => from !== to && !(isComplete(from) && isComplete(to)));
+  return changes.some(
+    ([from, to]) => from !== to && !(isCompleteVersion(from) && isCompleteVersion(to)),
+  );
 }
 
-const isComplete = (version: unknown): boolean =>
+const isCompleteVersion = (version: unknown): boolean =>
   typeof version === 'string' && version.split('.').length >= 3;
 
 /** Whether the defaults have at most completed the versions that were sent. */
@@ -75,12 +76,15 @@ function keepsVersions(sent: unknown, defaulted: unknown): boolean {
   );
 }
 
+const controlPlaneVersionOf = (shoot: unknown): unknown =>
+  (shoot as Unchecked<Shoot>)?.spec?.kubernetes?.version;
+
 const versionsOf = (shoot: unknown): readonly unknown[] => [
-  (shoot as Unchecked<Shoot>)?.spec?.kubernetes?.version,
+  controlPlaneVersionOf(shoot),
   ...poolsOf(shoot).flatMap((pool) => [pool?.kubernetes?.version, pool?.machine?.image?.version]),
 ];
 
-function poolsOf(shoot: unknown): readonly Unchecked<ShootWorker>[] {
+export function poolsOf(shoot: unknown): readonly Unchecked<ShootWorker>[] {
   const pools = (shoot as Unchecked<Shoot>)?.spec?.provider?.workers;
   return Array.isArray(pools) ? pools : [];
 }

@@ -1,16 +1,12 @@
 import type { AdmissionRequest } from '@gardener-inplace/admission-handlers';
+import { poolsOf, type Unchecked } from '@gardener-inplace/admission-handlers/internal';
 import type { CloudProfile, Shoot, ShootWorker } from '@gardener-inplace/api';
 import { type GardenerQuestion, judgedAnnotations } from './matching.js';
 import { canJudge, countEntries, fitsTwice } from './memory.js';
 
-/**
- * Sizes are counted before the structure is checked, so any part may be missing or of another type.
- */
-type Unchecked<T> = Partial<T> | null | undefined;
-
-function poolsOf(shoot: Unchecked<Shoot>): readonly Unchecked<ShootWorker>[] {
-  const pools = shoot?.spec?.provider?.workers;
-  return Array.isArray(pools) ? pools : [];
+function hasOwnKubelet(pool: Unchecked<ShootWorker>): boolean {
+  const kubelet: unknown = pool?.kubernetes?.kubelet;
+  return typeof kubelet === 'object' && kubelet !== null;
 }
 
 /** Rules read the Shoot's kubelet settings again for each pool that inherits them. */
@@ -18,25 +14,23 @@ function shootEntries(shoot: Unchecked<Shoot>): number {
   const annotations = judgedAnnotations('shoots').map(
     (name) => shoot?.metadata?.annotations?.[name],
   );
-  const heirs = poolsOf(shoot).filter(
-    (pool) => typeof (pool?.kubernetes?.kubelet ?? 0) !== 'object',
-  );
+  const inheritingPools = poolsOf(shoot).filter((pool) => !hasOwnKubelet(pool));
   return (
     countEntries([shoot?.spec, annotations]) +
-    heirs.length * countEntries(shoot?.spec?.kubernetes?.kubelet)
+    inheritingPools.length * countEntries(shoot?.spec?.kubernetes?.kubelet)
   );
 }
 
-/** Rules compare a stored pool with every pool of its name. */
+/** If pools share a name, rules read the stored pool of that name again for each of them. */
 function repeatedEntries(shoot: Unchecked<Shoot>, old: Unchecked<Shoot>): number {
   const pools = poolsOf(shoot);
   const repeats = pools.length - new Set(pools.map((pool) => pool?.name)).size;
-  return (
-    repeats && repeats * poolsOf(old).reduce((most, pool) => Math.max(most, countEntries(pool)), 0)
-  );
+  if (repeats === 0) return 0;
+  const storedSizes = poolsOf(old).map(countEntries);
+  return repeats * storedSizes.reduce((largest, size) => Math.max(largest, size), 0);
 }
 
-/** No rule has an error for each of a profile's machine types and regions. */
+/** Machine types and regions do not count, because no rule reports an error for each of them. */
 const profileEntries = (profile: Unchecked<CloudProfile>): number =>
   countEntries([profile?.spec?.machineImages, profile?.spec?.kubernetes]);
 
@@ -51,9 +45,9 @@ const judgedEntries: Readonly<
 };
 
 /**
- * Whether the errors of an object might not fit in memory, or its next update would not. The old
- * object has the same limit as the new one and takes nothing from it, so what is admitted can be
- * edited.
+ * Whether the errors of an object might not fit in memory, or the review of its next update would
+ * not. The old and the new object each have the whole limit. Otherwise an object could be created
+ * but be too large to edit.
  */
 export const isTooLarge = (
   question: GardenerQuestion,
