@@ -32,11 +32,12 @@ export async function readCertificate({
   return { cert, key };
 }
 
-export interface CertificateListener {
+interface CertificateListener {
   changed(pair: CertificatePair): void;
+  /** Called once when the files become unusable, not on every poll. */
   broken(error: unknown): void;
   /** Called on every read. */
-  read?(isUsable: boolean): void;
+  read(isUsable: boolean): void;
 }
 
 /**
@@ -49,30 +50,40 @@ export function watchCertificate(
   everyMilliseconds: number,
   listener: CertificateListener,
 ): () => void {
-  let known = loaded.cert + loaded.key;
-  let isBroken = false;
-  let isBusy = false;
-  const look = async (): Promise<void> => {
-    if (isBusy) return;
-    isBusy = true;
-    try {
-      const pair = await readCertificate(files);
-      if (known !== pair.cert + pair.key) listener.changed(pair);
-      known = pair.cert + pair.key;
-      isBroken = false;
-      listener.read?.(true);
-    } catch (error) {
-      // Reported once, not on every poll.
-      if (!isBroken) listener.broken(error);
-      isBroken = true;
-      listener.read?.(false);
-    } finally {
-      isBusy = false;
-    }
-  };
+  const poller = new CertificatePoller(files, loaded, listener);
   const timer = setInterval(() => {
-    void look();
+    void poller.poll();
   }, everyMilliseconds);
   timer.unref();
   return () => clearInterval(timer);
+}
+
+class CertificatePoller {
+  private isBroken = false;
+  private isReading = false;
+
+  constructor(
+    private readonly files: CertificateFiles,
+    private inUse: CertificatePair,
+    private readonly listener: CertificateListener,
+  ) {}
+
+  async poll(): Promise<void> {
+    if (this.isReading) return;
+    this.isReading = true;
+    try {
+      const pair = await readCertificate(this.files);
+      const hasChanged = pair.cert + pair.key !== this.inUse.cert + this.inUse.key;
+      if (hasChanged) this.listener.changed(pair);
+      this.inUse = pair;
+      this.isBroken = false;
+      this.listener.read(true);
+    } catch (error) {
+      if (!this.isBroken) this.listener.broken(error);
+      this.isBroken = true;
+      this.listener.read(false);
+    } finally {
+      this.isReading = false;
+    }
+  }
 }
