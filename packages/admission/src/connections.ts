@@ -1,6 +1,6 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { mostConnections } from './memory.js';
+import { maximumConnections } from './memory.js';
 
 /**
  * An API server does not pipeline, but its next request may arrive just before the last response
@@ -17,38 +17,60 @@ const connectionKey = ({ remoteAddress, remotePort, localAddress }: Socket): str
  * was used longest ago makes room, or a busy one if none is idle, so that other clients cannot lock
  * out the API server. Returns a function that closes all.
  */
-export function limitConnections(server: Server, maximum = mostConnections()): () => void {
-  const open = new Map<string, { readonly socket: Socket; requests: number }>();
-  const makeRoom = (): void => {
-    let [leaving] = open;
-    for (const entry of open) {
-      if (entry[1].requests > 0) continue;
-      leaving = entry;
-      break;
-    }
-    leaving?.[1].socket.destroy();
-    open.delete(leaving?.[0] ?? '');
-  };
-  server.on('connection', (socket: Socket) => {
-    const peer = connectionKey(socket);
-    open.get(peer)?.socket.destroy();
-    if (open.size >= maximum) makeRoom();
-    open.set(peer, { socket, requests: 0 });
+export function limitConnections(server: Server, maximum = maximumConnections()): () => void {
+  const connections = new OpenConnections(maximum);
+  server.on('connection', (socket: Socket) => connections.add(socket));
+  server.prependListener('request', ({ socket }: IncomingMessage, response: ServerResponse) =>
+    connections.countRequest(socket, response),
+  );
+  return () => connections.closeAll();
+}
+
+class OpenConnections {
+  /** The least recently used first. */
+  private readonly byKey = new Map<string, { readonly socket: Socket; requests: number }>();
+
+  constructor(private readonly maximum: number) {}
+
+  add(socket: Socket): void {
+    const key = connectionKey(socket);
+    this.byKey.get(key)?.socket.destroy();
+    if (this.byKey.size >= this.maximum) this.closeOne();
+    this.byKey.set(key, { socket, requests: 0 });
     socket.once('close', () => {
-      if (open.get(peer)?.socket === socket) open.delete(peer);
+      if (this.byKey.get(key)?.socket === socket) this.byKey.delete(key);
     });
-  });
-  server.prependListener('request', ({ socket }: IncomingMessage, response: ServerResponse) => {
-    const peer = connectionKey(socket);
-    const connection = open.get(peer);
+  }
+
+  countRequest(socket: Socket, response: ServerResponse): void {
+    const key = connectionKey(socket);
+    const connection = this.byKey.get(key);
     if (connection === undefined) return;
-    open.delete(peer);
-    open.set(peer, connection);
+    this.byKey.delete(key);
+    this.byKey.set(key, connection);
     connection.requests += 1;
     response.once('close', () => {
       connection.requests -= 1;
     });
     if (connection.requests > maximumPipelined) socket.destroy();
-  });
-  return () => open.forEach(({ socket }) => socket.destroy());
+  }
+
+  closeAll(): void {
+    this.byKey.forEach(({ socket }) => socket.destroy());
+  }
+
+  private closeOne(): void {
+    const [oldest] = this.byKey.keys();
+    const key = this.findOldestIdle() ?? oldest;
+    if (key === undefined) return;
+    this.byKey.get(key)?.socket.destroy();
+    this.byKey.delete(key);
+  }
+
+  private findOldestIdle(): string | undefined {
+    for (const [key, { requests }] of this.byKey) {
+      if (requests === 0) return key;
+    }
+    return undefined;
+  }
 }

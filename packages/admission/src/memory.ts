@@ -10,56 +10,60 @@ const heapBytes = (): number => getHeapStatistics().heap_size_limit;
 
 /**
  * An API server opens one connection for each review in progress. With TLS and full headers, one
- * takes about a quarter of this.
+ * takes about a quarter of the 256 KiB that are allowed for it here.
  */
-export const mostConnections = (): number =>
+export const maximumConnections = (): number =>
   Math.max(512, Math.floor(heapBytes() / (256 * kibibyte)));
 
-/** One request's part of the memory for all requests in progress. */
-export interface Share {
-  /**
-   * Sets the size of the share if there is room. `never`: it would not fit even without other
-   * requests.
-   */
-  resize(bytes: number): 'done' | 'later' | 'never';
-  /** Returns the share for good. */
-  release(): void;
-}
+/** `busy`: other requests hold the memory. `tooLarge`: it would not fit even without them. */
+type Shortage = 'busy' | 'tooLarge';
 
 /** A review of a usual Shoot or pod stays far below this. */
 const smallShareBytes = 512 * kibibyte;
-const largePart = 0.75;
+/** Large requests leave the rest to small ones. */
+const fractionForLargeShares = 0.75;
 
 const sharedBytes = (): number => Math.min(heapBytes() / 6, 128 * mebibyte);
 
 /**
- * Divides a sixth of the heap among the requests in progress. The rest is for the caches, the one
- * request that is being judged, and garbage. Large requests leave a quarter to small ones.
- *
- * @param maximumBodyBytes if the caller has chosen it, a body of this size always fits
+ * The sixth of the heap that the requests in progress share. The rest is for the caches, the one
+ * request that is being judged, and garbage.
  */
-export function createShares(maximumBodyBytes = 0): () => Share {
-  const total = Math.max(sharedBytes(), 10 * maximumBodyBytes);
-  let used = 0;
-  return () => {
-    let own = 0;
-    let isReleased = false;
-    return {
-      resize: (bytes) => {
-        const limit = bytes <= smallShareBytes ? total : largePart * total;
-        if (bytes > limit) return 'never';
-        if (isReleased || (bytes > own && used - own + bytes > limit)) return 'later';
-        used += bytes - own;
-        own = bytes;
-        return 'done';
-      },
-      release: () => {
-        used -= own;
-        own = 0;
-        isReleased = true;
-      },
-    };
-  };
+export interface RequestMemory {
+  readonly totalBytes: number;
+  usedBytes: number;
+}
+
+/** @param maximumBodyBytes if the caller has chosen it, a body of this size always fits */
+export const createRequestMemory = (maximumBodyBytes = 0): RequestMemory => ({
+  totalBytes: Math.max(sharedBytes(), 10 * maximumBodyBytes),
+  usedBytes: 0,
+});
+
+/** One request's part of the `RequestMemory`. */
+export class MemoryShare {
+  private bytes = 0;
+  private isReleased = false;
+
+  constructor(private readonly memory: RequestMemory) {}
+
+  resize(bytes: number): 'resized' | Shortage {
+    const { totalBytes, usedBytes } = this.memory;
+    const limit = bytes <= smallShareBytes ? totalBytes : fractionForLargeShares * totalBytes;
+    if (bytes > limit) return 'tooLarge';
+    const growth = bytes - this.bytes;
+    if (this.isReleased || (growth > 0 && usedBytes + growth > limit)) return 'busy';
+    this.memory.usedBytes += growth;
+    this.bytes = bytes;
+    return 'resized';
+  }
+
+  /** The share cannot grow again afterwards. */
+  release(): void {
+    this.memory.usedBytes -= this.bytes;
+    this.bytes = 0;
+    this.isReleased = true;
+  }
 }
 
 /**
@@ -84,25 +88,25 @@ const parsedBytes = (json: Uint8Array): number => 3 * json.length + bytesPerEntr
 
 /**
  * Reads a body, and grows the share to what it will take once parsed. Only bytes that have arrived
- * count, so a slow sender cannot reserve memory. Anything but a string says why reading stopped.
+ * count, so a slow sender cannot reserve memory.
  */
 export async function readBody(
   request: IncomingMessage,
   limit: number,
-  share: Share,
-): Promise<{ text: string } | 'later' | 'never'> {
+  share: MemoryShare,
+): Promise<{ text: string } | Shortage> {
   const announced = Number(request.headers['content-length'] ?? limit);
-  if (announced > limit) return 'never';
+  if (announced > limit) return 'tooLarge';
   // One buffer, because a list of tiny chunks takes many times their size.
   let buffer = Buffer.alloc(0);
   let size = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     const needed = size + chunk.length;
-    if (needed > limit) return 'never';
+    if (needed > limit) return 'tooLarge';
     if (needed > buffer.length) {
       const capacity = Math.max(needed, Math.min(2 * needed, announced));
-      const room = share.resize(capacity);
-      if (room !== 'done') return room;
+      const outcome = share.resize(capacity);
+      if (outcome !== 'resized') return outcome;
       const smaller = buffer;
       buffer = Buffer.allocUnsafeSlow(capacity);
       smaller.copy(buffer, 0, 0, size);
@@ -110,8 +114,8 @@ export async function readBody(
     size += chunk.copy(buffer, size);
   }
   const body = buffer.subarray(0, size);
-  const room = share.resize(parsedBytes(body));
-  return room === 'done' ? { text: body.toString('utf8') } : room;
+  const outcome = share.resize(parsedBytes(body));
+  return outcome === 'resized' ? { text: body.toString('utf8') } : outcome;
 }
 
 /**
@@ -135,6 +139,6 @@ export function fitsTwice(object: unknown): boolean {
   const json = encodeJson(object);
   return (
     2 * json.length + smallShareBytes <= defaultBodyBytes &&
-    2 * parsedBytes(json) + smallShareBytes <= largePart * sharedBytes()
+    2 * parsedBytes(json) + smallShareBytes <= fractionForLargeShares * sharedBytes()
   );
 }
