@@ -11,7 +11,7 @@ import {
 import { readCertificate } from './certificate.js';
 import { type AdmissionConfig, defaultPorts, readAdmissionConfig } from './config.js';
 import { poolRoutes } from './in-place-pools.js';
-import { selfSigned } from './self-signed.js';
+import { registerSelfSigned } from './self-signed.js';
 import { openServer } from './server.js';
 import { openWebhook, type Webhook } from './webhook.js';
 
@@ -61,7 +61,7 @@ async function run({
         ? undefined
         : { certificateFile, keyFile };
     const pair = await (config.selfSigned === true
-      ? selfSigned(client, log, signal)
+      ? registerSelfSigned(client, log, signal)
       : tls && readCertificate(tls));
     if (signal.aborted) return;
     const server = await openServer({ routes, tls, port, log, isReady, observer }, pair);

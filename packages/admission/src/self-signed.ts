@@ -3,6 +3,7 @@
 import { KeyObject, X509Certificate } from 'node:crypto';
 import { resources } from '@gardener-inplace/api';
 import {
+  type Clock,
   type KubeClient,
   type KubeObject,
   type Logger,
@@ -13,8 +14,8 @@ import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { CertificatePair } from './certificate.js';
 
 /**
- * Not the name for a given certificate, whose `caBundle` Helm owns: a rollback to that would end in
- * a conflict.
+ * A registration with a given certificate has another name. Helm owns its `caBundle`, so with one
+ * name for both, a rollback to it would end in a conflict.
  */
 export const selfSignedName = 'gardener-inplace-pools-self-signed';
 
@@ -27,14 +28,15 @@ interface Registration extends KubeObject {
   }[];
 }
 
-/** Those of pods that have ended drop out in time. A running pod adds its own again. */
-const mostCertificates = 20;
+/** The oldest drop out of the `caBundle`. A pod that still runs adds its certificate again. */
+const maximumCertificates = 20;
 const retryMilliseconds = 2000;
 const repeatMilliseconds = 30_000;
-const day = 86_400_000;
+const dayMilliseconds = 86_400_000;
+const certificatePattern = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n/g;
 
 async function createCertificate(host: string): Promise<CertificatePair> {
-  // The library needs it before its own first line.
+  // The x509 library needs this polyfill while it loads.
   await import('reflect-metadata');
   const x509 = await import('@peculiar/x509');
   const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
@@ -43,8 +45,8 @@ async function createCertificate(host: string): Promise<CertificatePair> {
     name: [{ CN: [crypto.randomUUID()] }],
     keys,
     signingAlgorithm: algorithm,
-    notBefore: new Date(Date.now() - day),
-    notAfter: new Date(Date.now() + 3650 * day),
+    notBefore: new Date(Date.now() - dayMilliseconds),
+    notAfter: new Date(Date.now() + 3650 * dayMilliseconds),
     extensions: [new x509.SubjectAlternativeNameExtension([{ type: 'dns', value: host }])],
   });
   return {
@@ -54,60 +56,64 @@ async function createCertificate(host: string): Promise<CertificatePair> {
 }
 
 /**
- * Resolves once the API server trusts the certificate, or with undefined after the signal. Until
- * the signal, it restores that trust.
+ * Resolves once the API server trusts the certificate, or with undefined if the signal aborts
+ * first. Until the signal, it adds the certificate again whenever the registration has lost it.
  */
-export function selfSigned(
+export function registerSelfSigned(
   client: KubeClient,
   log: Logger,
   signal: AbortSignal,
   clock = systemClock,
 ): Promise<CertificatePair | undefined> {
-  const kind = resources.validatingWebhookConfigurations;
-  const key = { name: selfSignedName };
-  let pair: CertificatePair | undefined;
+  const registrar = new CertificateRegistrar(client, log, clock);
+  return new Promise((resolve) => {
+    void registrar.run(signal, resolve).then(() => resolve(undefined));
+  });
+}
 
-  async function register(): Promise<void> {
-    const { metadata, webhooks: [webhook] = [] } = await client.get<Registration>(kind, key, {
-      signal,
-    });
-    const { service, caBundle = '' } = webhook?.clientConfig ?? {};
-    if (service === undefined) throw new Error(`${selfSignedName} names no Service`);
-    pair ??= await createCertificate(`${service.name}.${service.namespace}.svc`);
-    const trusted: readonly string[] =
-      atob(caBundle).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n/g) ?? [];
-    if (trusted.includes(pair.cert)) return;
-    const body = [
-      { op: 'replace', path: '/metadata/resourceVersion', value: metadata?.resourceVersion },
-      {
-        op: 'add',
-        path: '/webhooks/0/clientConfig/caBundle',
-        value: btoa([...trusted, pair.cert].slice(-mostCertificates).join('')),
-      },
-    ] as const;
-    await client.patch(kind, key, { type: 'json', body }, { signal });
-    log.info({ registration: selfSignedName }, 'Webhook certificate registered');
-  }
+class CertificateRegistrar {
+  /** Made after the first read of the registration, which names the Service. */
+  private pair: CertificatePair | undefined;
 
-  async function keepRegistered(onTrusted: () => void): Promise<void> {
-    let logged: string | undefined;
+  constructor(
+    private readonly client: KubeClient,
+    private readonly log: Logger,
+    private readonly clock: Clock,
+  ) {}
+
+  async run(signal: AbortSignal, onTrusted: (pair: CertificatePair) => void): Promise<void> {
+    let lastFailure: string | undefined;
     while (!signal.aborted) {
-      const err: unknown = await register().then(onTrusted, (error: unknown) => error);
+      const err: unknown = await this.register(signal).then(onTrusted, (error: unknown) => error);
       const failure = err instanceof Error ? err.message : undefined;
-      if (failure !== undefined && failure !== logged && !signal.aborted) {
-        log.warn({ err }, 'Webhook certificate is not registered yet');
+      if (failure !== undefined && failure !== lastFailure && !signal.aborted) {
+        this.log.warn({ err }, 'Webhook certificate is not registered yet');
       }
-      logged = failure;
-      await sleep(
-        clock,
-        failure === undefined ? repeatMilliseconds : retryMilliseconds,
-        signal,
-      ).catch(() => undefined);
+      lastFailure = failure;
+      const pause = failure === undefined ? repeatMilliseconds : retryMilliseconds;
+      await sleep(this.clock, pause, signal).catch(() => undefined);
     }
   }
-  return new Promise((resolve) => {
-    void keepRegistered(() => resolve(pair)).then(() => resolve(undefined));
-  });
+
+  private async register(signal: AbortSignal): Promise<CertificatePair> {
+    const kind = resources.validatingWebhookConfigurations;
+    const key = { name: selfSignedName };
+    const { metadata, webhooks = [] } = await this.client.get<Registration>(kind, key, { signal });
+    const { service, caBundle = '' } = webhooks[0]?.clientConfig ?? {};
+    if (service === undefined) throw new Error(`${selfSignedName} names no Service`);
+    this.pair ??= await createCertificate(`${service.name}.${service.namespace}.svc`);
+    const trusted: readonly string[] = atob(caBundle).match(certificatePattern) ?? [];
+    if (trusted.includes(this.pair.cert)) return this.pair;
+
+    const bundle = [...trusted, this.pair.cert].slice(-maximumCertificates).join('');
+    const body = [
+      { op: 'replace', path: '/metadata/resourceVersion', value: metadata?.resourceVersion },
+      { op: 'add', path: '/webhooks/0/clientConfig/caBundle', value: btoa(bundle) },
+    ] as const;
+    await this.client.patch(kind, key, { type: 'json', body }, { signal });
+    this.log.info({ registration: selfSignedName }, 'Webhook certificate registered');
+    return this.pair;
+  }
 }
 
 export const selfSignedAccess = {
@@ -126,14 +132,14 @@ const fixedFields = [
 ];
 
 /**
- * RBAC would also let the webhook rewrite its rules, and so have every Secret that is written sent
- * to it.
+ * An admission policy that keeps the webhook from redirecting its own registration. With RBAC alone
+ * it could rewrite its rules, and so receive every Secret that is written.
  */
-export function selfSignedAdmission(user: string): readonly Manifest[] {
+export function selfSignedGuard(user: string): readonly Manifest[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
   const metadata = { name: selfSignedName };
   const { apiGroups, resources: plurals } = selfSignedAccess;
-  const same = fixedFields.map(
+  const unchanged = fixedFields.map(
     (field) => `object.webhooks[0].${field} == oldObject.webhooks[0].${field}`,
   );
   const spec = {
@@ -148,7 +154,7 @@ export function selfSignedAdmission(user: string): readonly Manifest[] {
     ],
     validations: [
       {
-        expression: ['size(object.webhooks) == 1', ...same].join(' && '),
+        expression: ['size(object.webhooks) == 1', ...unchanged].join(' && '),
         message: 'the webhook may only add its certificate',
       },
     ],

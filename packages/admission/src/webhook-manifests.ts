@@ -17,7 +17,7 @@ import {
 } from './config.js';
 import { poolWebhookAccess, poolWebhookConfiguration } from './in-place-pools.js';
 import { admissionAccess } from './questions.js';
-import { selfSignedAccess, selfSignedAdmission } from './self-signed.js';
+import { selfSignedAccess, selfSignedGuard } from './self-signed.js';
 import { webhookConfiguration } from './webhook-configuration.js';
 import { authorityProblems, authoritySchema, questionsSchema } from './webhook-options.js';
 
@@ -192,7 +192,7 @@ export function webhookManifests(
     : withIngress(objects, port, target !== undefined);
   const poolRules = [...poolWebhookAccess, ...(selfSigned ? [selfSignedAccess] : [])];
   const guard = selfSigned
-    ? selfSignedAdmission(`system:serviceaccount:${namespace}:${program}`)
+    ? selfSignedGuard(`system:serviceaccount:${namespace}:${program}`)
     : [];
   const access = accessManifests({
     program,

@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { selfSigned, selfSignedName } from '../src/self-signed.js';
+import { registerSelfSigned, selfSignedName } from '../src/self-signed.js';
 import { openServer } from '../src/server.js';
 import { webhookManifests } from '../src/webhook-manifests.js';
 
@@ -41,7 +41,7 @@ afterEach(async () => {
   await cluster.stop();
 });
 
-const startPod = () => selfSigned(client, silentLogger, stopping.signal, clock);
+const startPod = () => registerSelfSigned(client, silentLogger, stopping.signal, clock);
 const trusted = (): string =>
   atob(/"caBundle":"(.*?)"/.exec(JSON.stringify(cluster.store.get(kind, key)))?.[1] ?? '');
 
