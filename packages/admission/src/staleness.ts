@@ -7,7 +7,7 @@ import { sleep } from '@gardener-inplace/kube-runtime/internal';
  */
 export const idleMilliseconds = 75_000;
 
-/** Silence is no failure, so it counts by itself until the list has arrived. */
+/** A watch that falls silent does not fail, so the time since its last event counts too. */
 export const isCurrent = ({ consecutiveFailures, quietMilliseconds }: InformerHealth): boolean =>
   consecutiveFailures === 0 && quietMilliseconds <= idleMilliseconds;
 
@@ -38,32 +38,48 @@ export async function reportStaleness(
     '1 while a cache of the webhook is out of date.',
     ['name'],
   );
-  const states = [...caches].map(([name, cache]) => ({ name, cache, isStale: false, contrary: 0 }));
+  const trackers = [...caches].map(([name, cache]) => new StalenessTracker(name, cache, log));
   for (const [name, cache] of caches) metrics?.informer(name, cache);
   while (!signal.aborted) {
-    for (const state of states) {
-      const { name, cache } = state;
-      const health = cache.health();
-      state.contrary =
-        (health.hasSynced && !isCurrent(health)) === state.isStale ? 0 : state.contrary + 1;
-      if (state.contrary === checksInARow) {
-        state.isStale = !state.isStale;
-        state.contrary = 0;
-        const cause =
-          health.consecutiveFailures > 0
-            ? { err: health.lastFailure }
-            : { quietSeconds: health.quietMilliseconds / 1000 };
-        if (state.isStale) {
-          log.warn(
-            { cache: name, ...cause },
-            'Cache is stale; requests that need it read from the API server or are refused',
-          );
-        } else {
-          log.info({ cache: name }, 'Cache is current again');
-        }
-      }
-      gauge?.set(state.isStale ? 1 : 0, { name });
+    for (const tracker of trackers) {
+      const isStale = tracker.check();
+      gauge?.set(isStale ? 1 : 0, { name: tracker.name });
     }
     await sleep(clock, checkMilliseconds, signal);
+  }
+}
+
+class StalenessTracker {
+  private isReportedStale = false;
+  /** How many checks in a row have seen the opposite of what is reported. */
+  private differingChecks = 0;
+
+  constructor(
+    readonly name: string,
+    private readonly cache: { health(): InformerHealth },
+    private readonly log: Logger,
+  ) {}
+
+  /** Returns whether the cache is reported as stale after this check. */
+  check(): boolean {
+    const health = this.cache.health();
+    const isStale = health.hasSynced && !isCurrent(health);
+    this.differingChecks = isStale === this.isReportedStale ? 0 : this.differingChecks + 1;
+    if (this.differingChecks === checksInARow) {
+      this.isReportedStale = isStale;
+      this.differingChecks = 0;
+      if (isStale) this.logStale(health);
+      else this.log.info({ cache: this.name }, 'Cache is current again');
+    }
+    return this.isReportedStale;
+  }
+
+  private logStale({ consecutiveFailures, lastFailure, quietMilliseconds }: InformerHealth): void {
+    const cause =
+      consecutiveFailures > 0 ? { err: lastFailure } : { quietSeconds: quietMilliseconds / 1000 };
+    this.log.warn(
+      { cache: this.name, ...cause },
+      'Cache is stale; requests that need it read from the API server or are refused',
+    );
   }
 }
