@@ -1,6 +1,6 @@
 // The webhook for a cluster with InPlacePools. Pools are written rarely, so it reads the cluster
 // for each request and keeps no cache.
-import { inPlacePoolHandler, reviewRoute } from '@gardener-inplace/admission-handlers';
+import { inPlacePoolHandler } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, type Node, resources } from '@gardener-inplace/api';
 import {
   type AccessRule,
@@ -8,6 +8,7 @@ import {
   listAll,
   type Logger,
 } from '@gardener-inplace/kube-runtime';
+import { loggingReviewRoute } from './routes.js';
 import { selfSignedName } from './self-signed.js';
 import { buildClientConfig } from './webhook-configuration.js';
 import type { WebhookPlace } from './webhook-options.js';
@@ -47,11 +48,7 @@ export function poolRoutes(
       return undefined;
     }
   });
-  return {
-    [path]: reviewRoute(handler, (err, uid) =>
-      log.error({ err, uid }, 'Admission request could not be checked'),
-    ),
-  };
+  return { [path]: loggingReviewRoute(log, handler) };
 }
 
 /** @param authority undefined if the pods make their own certificates */

@@ -5,7 +5,7 @@ import {
   keyOf,
   listAll,
 } from '@gardener-inplace/kube-runtime';
-import { fullName, served, type SourceName, type Sources, trimmed } from './sources.js';
+import { fullName, type SourceName, sourceResources, type Sources, trimObject } from './sources.js';
 
 /** The objects of one kind, by `namespace/name` or `name`. */
 interface Lookup<T> {
@@ -31,10 +31,133 @@ const maximumReads = 64;
 /** More objects than this are read with one list. */
 const maximumKeys = 8;
 
-/** Stands for all objects of a kind. */
+/** The key that asks for all objects of a kind. */
 const all = Symbol('all');
 type Key = string | typeof all;
 type Objects = ReadonlyMap<string, KubeObject>;
+/** What one request has read from the server, by kind and by the key that it asked for. */
+type LiveObjects = Map<SourceName, ReadonlyMap<Key, Objects>>;
+
+/**
+ * A decision first runs on the caches. If it asks for something that they lack, or that a stale one
+ * holds, its result is dropped: the objects are read from the server, and it runs again. A decision
+ * that needs no object never waits.
+ */
+export function createLookups(client: KubeClient, sources: Sources): WithLookups {
+  const reader = new LiveReader(client, sources);
+  return async (decide, refuse) => {
+    const live: LiveObjects = new Map();
+    for (;;) {
+      const attempt = new Attempt(sources, live);
+      const result = await decide(
+        <T extends KubeObject>(name: SourceName) => attempt.lookup(name) as Lookup<T>,
+      );
+      const nextRead = attempt.chooseRead();
+      if (nextRead === undefined) return result;
+
+      const { name, keys, isCacheStale } = nextRead;
+      try {
+        const reads = keys.map(async (key) => [key, await reader.read(name, key)] as const);
+        live.set(name, new Map(await Promise.all(reads)));
+      } catch (error) {
+        if (!isCacheStale) return result;
+        return refuse(
+          `the webhook's copy of ${fullName(name)} is out of date, and ${describeReadFailure(error)}`,
+        );
+      }
+    }
+  };
+}
+
+/** One run of a decision. It serves the objects that are at hand, and notes the others. */
+class Attempt {
+  private readonly missing = new Map<SourceName, Set<Key>>();
+  private readonly staleCaches = new Set<SourceName>();
+
+  constructor(
+    private readonly sources: Sources,
+    private readonly live: LiveObjects,
+  ) {}
+
+  lookup(name: SourceName): Lookup<KubeObject> {
+    const live = this.live.get(name);
+    const cache = this.sources.isCurrent(name) ? this.sources.informer(name) : undefined;
+    if (cache === undefined) this.staleCaches.add(name);
+    return {
+      get: (key) => {
+        const liveObjects = live?.get(all) ?? live?.get(key);
+        if (liveObjects !== undefined) return liveObjects.get(key);
+        const cached = cache?.get(key);
+        if (cached === undefined) this.noteMissing(name, key);
+        return cached;
+      },
+      values: () => {
+        const objects = live?.get(all)?.values() ?? cache?.list();
+        if (objects === undefined) this.noteMissing(name, all);
+        return objects ?? [];
+      },
+    };
+  }
+
+  /** What to read before the decision runs again. Undefined if its result is final. */
+  chooseRead(): { name: SourceName; keys: readonly Key[]; isCacheStale: boolean } | undefined {
+    const [firstMissing] = this.missing;
+    if (firstMissing === undefined) return undefined;
+    const [name, keys] = firstMissing;
+    const isCacheStale = this.staleCaches.has(name);
+    const needsFullList = this.live.has(name) || keys.has(all) || keys.size > maximumKeys;
+    if (!needsFullList) return { name, keys: [...keys], isCacheStale };
+    // A current cache lacks at most what was created a moment ago. That is not worth a full list,
+    // nor a refusal of its own.
+    return isCacheStale ? { name, keys: [all], isCacheStale } : undefined;
+  }
+
+  private noteMissing(name: SourceName, key: Key): void {
+    this.missing.set(name, (this.missing.get(name) ?? new Set<Key>()).add(key));
+  }
+}
+
+/** Reads from the server. It lists by name, which needs no more rights than the cache has. */
+class LiveReader {
+  /** Requests for the same object share one read. */
+  private readonly inProgress = new Map<string, Promise<Objects>>();
+
+  constructor(
+    private readonly client: KubeClient,
+    private readonly sources: Sources,
+  ) {}
+
+  async read(name: SourceName, key: Key): Promise<Objects> {
+    const selection = selectByKey(key);
+    if (selection === undefined) return new Map();
+    const id = `${name} ${key === all ? '' : key}`;
+    const shared = this.inProgress.get(id);
+    if (shared !== undefined) return shared;
+    if (this.inProgress.size >= maximumReads) throw tooManyReads;
+    const reading = this.list(name, selection).finally(() => this.inProgress.delete(id));
+    this.inProgress.set(id, reading);
+    return reading;
+  }
+
+  private async list(name: SourceName, selection: object): Promise<Objects> {
+    try {
+      const { items } = await listAll(this.client, sourceResources[name], {
+        ...selection,
+        // The signal bounds all pages together. With the timeout, the client begins no retry that
+        // would outlast it.
+        signal: AbortSignal.timeout(readTimeoutMilliseconds),
+        timeoutMilliseconds: readTimeoutMilliseconds,
+        transform: (object) => trimObject(name, object),
+      });
+      return new Map(items.map((object) => [keyOf(object), object]));
+    } catch (error) {
+      // A kind that was listed before has not become empty: its API is unavailable.
+      const isNotFound = isKubeError(error) && error.code === 404;
+      if (isNotFound && !this.sources.informer(name).hasSynced()) return new Map();
+      throw error;
+    }
+  }
+}
 
 /** Any other key cannot exist, and must not get into a path or a selector. */
 const keyPattern = /^(?:([a-z0-9-]{1,63})\/)?([\w.-]{1,253})$/;
@@ -57,98 +180,3 @@ const describeReadFailure = (error: unknown): string => {
     ? 'the API server does not answer'
     : `the API server answers ${error.code} ${error.reason}`;
 };
-
-/**
- * Reads from the server. Requests for the same object share one read. It lists by name, which needs
- * no more rights than the cache.
- */
-function createLiveReads(
-  client: KubeClient,
-  sources: Sources,
-): (name: SourceName, key: Key) => Promise<Objects> {
-  const running = new Map<string, Promise<Objects>>();
-  const read = async (name: SourceName, selection: object): Promise<Objects> => {
-    try {
-      // The signal bounds all pages together. With the limit, the client begins no retry that would
-      // outlast it.
-      const limits = {
-        signal: AbortSignal.timeout(readTimeoutMilliseconds),
-        timeoutMilliseconds: readTimeoutMilliseconds,
-      };
-      const options = { ...selection, ...limits, transform: trimmed(name) };
-      const { items } = await listAll(client, served[name], options);
-      return new Map(items.map((object) => [keyOf(object), object]));
-    } catch (error) {
-      // A kind that was listed before has not become empty: its API is unavailable.
-      if (isKubeError(error) && error.code === 404 && !sources.informer(name).hasSynced()) {
-        return new Map();
-      }
-      throw error;
-    }
-  };
-  return async (name, key) => {
-    const selection = selectByKey(key);
-    if (selection === undefined) return new Map();
-    const id = `${name} ${key === all ? '' : key}`;
-    if (!running.has(id)) {
-      if (running.size >= maximumReads) throw tooManyReads;
-      const reading = read(name, selection);
-      running.set(
-        id,
-        reading.finally(() => running.delete(id)),
-      );
-    }
-    return running.get(id)!;
-  };
-}
-
-/**
- * A decision first runs on the caches. If it asks for something that they lack, or that a stale one
- * holds, its result is dropped: the objects are read from the server, and it runs again. A decision
- * that needs no object never waits.
- */
-export function createLookups(client: KubeClient, sources: Sources): WithLookups {
-  const readLive = createLiveReads(client, sources);
-  return async (decide, refuse) => {
-    const live = new Map<SourceName, Map<Key, Objects>>();
-    for (;;) {
-      const wanted = new Map<SourceName, Set<Key>>();
-      const stale = new Set<SourceName>();
-      const want = (name: SourceName, key: Key): undefined => {
-        wanted.set(name, (wanted.get(name) ?? new Set<Key>()).add(key));
-      };
-      const result = await decide(<T extends KubeObject>(name: SourceName) => {
-        const read = live.get(name);
-        const cache = sources.isCurrent(name) ? sources.informer<T>(name) : undefined;
-        if (cache === undefined) stale.add(name);
-        const lookup: Lookup<KubeObject> = {
-          get: (key) => {
-            const objects = read?.get(all) ?? read?.get(key);
-            return objects ? objects.get(key) : (cache?.get(key) ?? want(name, key));
-          },
-          values: () => read?.get(all)?.values() ?? cache?.list() ?? want(name, all) ?? [],
-        };
-        return lookup as Lookup<T>;
-      });
-      const [name, keys] = [...wanted][0] ?? [];
-      if (name === undefined || keys === undefined) return result;
-      const isStale = stale.has(name);
-      const needsAll = live.has(name) || keys.has(all) || keys.size > maximumKeys;
-      // A current cache lacks at most what was created a moment ago. That is not worth a full list,
-      // nor a refusal of its own.
-      if (needsAll && !isStale) return result;
-      try {
-        const reads = (needsAll ? ([all] as const) : [...keys]).map(
-          async (key) => [key, await readLive(name, key)] as const,
-        );
-        live.set(name, new Map(await Promise.all(reads)));
-      } catch (error) {
-        return isStale
-          ? refuse(
-              `the webhook's copy of ${fullName(name)} is out of date, and ${describeReadFailure(error)}`,
-            )
-          : result;
-      }
-    }
-  };
-}

@@ -1,5 +1,5 @@
-import type { AccessRule, Logger } from '@gardener-inplace/kube-runtime';
-import { fullName, type Reading, type SourceName } from './sources.js';
+import type { AccessRule } from '@gardener-inplace/kube-runtime';
+import { fullName, type SourceName, type Sources, type SourceState } from './sources.js';
 
 /** What the webhook can check. Each has its own path below `/validate/`. */
 export type WebhookQuestion =
@@ -20,15 +20,15 @@ export interface QuestionState {
 interface Need {
   /** Kinds that the check has to read. */
   readonly reads: readonly SourceName[];
-  /** The check does not apply if the server lacks this kind. */
-  readonly about?: SourceName;
+  /** The kind that it judges. The check does not apply if the server lacks that kind. */
+  readonly judges?: SourceName;
 }
 
 const needs: Readonly<Record<WebhookQuestion, Need>> = {
   shoots: { reads: ['cloudprofiles', 'namespacedcloudprofiles'] },
-  cloudprofiles: { reads: [], about: 'cloudprofiles' },
-  namespacedcloudprofiles: { reads: ['cloudprofiles'], about: 'namespacedcloudprofiles' },
-  machinedeployments: { reads: [], about: 'machinedeployments' },
+  cloudprofiles: { reads: [], judges: 'cloudprofiles' },
+  namespacedcloudprofiles: { reads: ['cloudprofiles'], judges: 'namespacedcloudprofiles' },
+  machinedeployments: { reads: [], judges: 'machinedeployments' },
   'declared-features': { reads: ['nodes'] },
 };
 
@@ -46,18 +46,18 @@ const areQuestions = (value: unknown): value is readonly WebhookQuestion[] =>
  * @throws TypeError if the list of questions is invalid.
  */
 export function chooseSources(
-  asked: readonly WebhookQuestion[] | undefined,
-): ReadonlySet<SourceName> {
-  if (asked !== undefined && !areQuestions(asked)) {
+  configured: readonly WebhookQuestion[] | undefined,
+): readonly SourceName[] {
+  if (configured !== undefined && !areQuestions(configured)) {
     throw new TypeError(
-      `questions can't be ${JSON.stringify(asked)}; name some of ${allQuestions.join(', ')}`,
+      `questions can't be ${JSON.stringify(configured)}; name some of ${allQuestions.join(', ')}`,
     );
   }
-  const kindsOf = (question: WebhookQuestion): readonly SourceName[] => {
-    const { reads, about } = needs[question];
-    return asked === undefined && about !== undefined ? [...reads, about] : reads;
+  const neededKinds = (question: WebhookQuestion): readonly SourceName[] => {
+    const { reads, judges } = needs[question];
+    return configured === undefined && judges !== undefined ? [...reads, judges] : reads;
   };
-  return new Set((asked ?? allQuestions).flatMap(kindsOf));
+  return [...new Set((configured ?? allQuestions).flatMap(neededKinds))];
 }
 
 /**
@@ -70,55 +70,43 @@ export function chooseSources(
 export function admissionAccess(
   questions: readonly WebhookQuestion[] = allQuestions,
 ): readonly AccessRule[] {
-  const names = [...chooseSources(questions)];
+  const names = chooseSources(questions);
   const profiles = names.filter((name) => name !== 'nodes');
   const verbs = ['list', 'watch'];
-  return [
-    ...(profiles.length === 0
-      ? []
-      : [{ apiGroups: ['core.gardener.cloud'], resources: profiles, verbs }]),
-    ...(names.includes('nodes') ? [{ apiGroups: [''], resources: ['nodes'], verbs }] : []),
+  const rules = [
+    { apiGroups: ['core.gardener.cloud'], resources: profiles, verbs },
+    { apiGroups: [''], resources: names.filter((name) => name === 'nodes'), verbs },
   ];
+  return rules.filter(({ resources }) => resources.length > 0);
 }
 
-/** While discovery is still running, that is given as the reason. */
 export function decideQuestionState(
   question: WebhookQuestion,
-  reading: (name: SourceName) => Reading,
+  sources: Pick<Sources, 'stateOf'>,
 ): QuestionState {
-  const { reads, about } = needs[question];
-  const no = (reason: string): QuestionState => ({ question, isAnswered: false, reason });
-  if (about !== undefined && reading(about) === 'absent') {
-    return no(`the cluster has no ${fullName(about)}`);
+  const { reads, judges } = needs[question];
+  if (judges !== undefined && sources.stateOf(judges) === 'absent') {
+    return { question, isAnswered: false, reason: describeAbsence(judges) };
   }
   for (const name of reads) {
-    const sourceState = reading(name);
-    // Older Gardener releases have no NamespacedCloudProfiles.
-    if (
-      sourceState === 'read' ||
-      (sourceState === 'absent' && name === 'namespacedcloudprofiles')
-    ) {
-      continue;
-    }
-    if (sourceState === 'absent') return no(`the cluster has no ${fullName(name)}`);
-    return no(
-      sourceState === 'forbidden'
-        ? `the account may not list ${fullName(name)}`
-        : `${fullName(name)} are not known yet`,
-    );
+    const reason = whyUnreadable(name, sources.stateOf(name));
+    if (reason !== undefined) return { question, isAnswered: false, reason };
   }
   return { question, isAnswered: true };
 }
 
-/** Logs every question whose state has changed since the last call. */
-export function createQuestionLog(log: Logger): (states: readonly QuestionState[]) => void {
-  const told = new Map<WebhookQuestion, string | undefined>();
-  return (states) => {
-    for (const { question, reason } of states) {
-      if (told.has(question) && told.get(question) === reason) continue;
-      told.set(question, reason);
-      if (reason === undefined) log.info({ question }, 'Question is answered');
-      else log.info({ question, reason }, 'Question is not answered');
-    }
-  };
+function whyUnreadable(name: SourceName, state: SourceState): string | undefined {
+  switch (state) {
+    case 'listed':
+      return undefined;
+    case 'absent':
+      // Older Gardener releases have no NamespacedCloudProfiles.
+      return name === 'namespacedcloudprofiles' ? undefined : describeAbsence(name);
+    case 'forbidden':
+      return `the account may not list ${fullName(name)}`;
+    case 'unknown':
+      return `${fullName(name)} are not known yet`;
+  }
 }
+
+const describeAbsence = (name: SourceName): string => `the cluster has no ${fullName(name)}`;

@@ -1,40 +1,27 @@
 import {
-  allowed,
-  type Answer,
   cloudProfileHandler,
   declaredFeaturesHandler,
-  extenderRoute,
-  type Handler,
-  machineDeploymentHandler,
-  namespacedCloudProfileHandler,
-  reviewRoute,
   type Route,
-  shootHandler,
-  type Verdict,
 } from '@gardener-inplace/admission-handlers';
-import type { CloudProfile, NamespacedCloudProfile, Node, Shoot } from '@gardener-inplace/api';
 import { requireKnownKeys } from '@gardener-inplace/api/internal';
-import type { Component, ExtenderFilterResult } from '@gardener-inplace/declared-features';
+import type { Component } from '@gardener-inplace/declared-features';
 import {
   type KubeClient,
   type Logger,
   type Metrics,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import { findCloudProfile, type ValidationOptions } from '@gardener-inplace/validation';
-import { profileNamedBy } from '@gardener-inplace/validation/internal';
-import { createLookups, type Lookups } from './lookups.js';
-import { asksForNothing, type GardenerQuestion } from './matching.js';
-import { isTooLarge } from './object-size.js';
+import type { ValidationOptions } from '@gardener-inplace/validation';
+import { createLookups } from './lookups.js';
 import {
   allQuestions,
-  createQuestionLog,
-  type QuestionState,
   chooseSources,
   decideQuestionState,
+  type QuestionState,
   type WebhookQuestion,
 } from './questions.js';
-import { createSources, type Sources } from './sources.js';
+import { buildRoutes } from './routes.js';
+import { Sources } from './sources.js';
 
 /** The cluster that `startWebhook` watches, and what it checks. */
 export interface WebhookOptions {
@@ -48,9 +35,7 @@ export interface WebhookOptions {
   readonly server: Component;
   /** Returns the time of a request. Default: the system clock. */
   readonly clock?: (() => Date) | undefined;
-  /**
-   * What to check. Only the kinds needed for it are watched. Default: whatever the cluster allows.
-   */
+  /** What to check, and so which kinds to watch. Default: whatever the cluster allows. */
   readonly questions?: readonly WebhookQuestion[] | undefined;
   /**
    * Receives the health of the caches. Pass the result of `createMetrics`, to one webhook only.
@@ -104,155 +89,91 @@ export function startWebhook(options: WebhookOptions, signal: AbortSignal): Webh
  * progress.
  */
 export function openWebhook(
-  {
-    client,
-    log,
-    validation = {},
-    server,
-    clock = () => new Date(),
-    questions: asked,
-    metrics,
-  }: WebhookOptions,
+  options: WebhookOptions,
   signal: AbortSignal,
-): Webhook & Pick<Sources, 'stalledMilliseconds'> {
-  const names = chooseSources(asked);
-  // Handlers are built for each request. A mistake in their options must stop the start instead.
+): Webhook & { readonly stalledMilliseconds: () => number } {
+  const { client, log, server, questions, metrics } = options;
+  const { validation = {}, clock = () => new Date() } = options;
+  const names = chooseSources(questions);
+  requireValidHandlerOptions(validation, server);
+
+  const sources = new Sources({ client, log, metrics, clock: systemClock }, names, () => {
+    readiness.update();
+  });
+  const readiness = new Readiness(sources, questions, log);
+  const stopped = sources.run(signal).then(() => readiness.stop());
+  readiness.update();
+
+  const withLookups = createLookups(client, sources);
+  const validationOptions = () => ({ ...validation, now: clock().toISOString() });
+  return {
+    routes: buildRoutes({ sources, withLookups, log, server, validationOptions }),
+    hasSynced: () => readiness.hasSynced(),
+    synced: readiness.synced,
+    questions: () => readiness.questionStates(),
+    stopped,
+    stalledMilliseconds: () => sources.stalledMilliseconds(),
+  };
+}
+
+/**
+ * Handlers are built for each request, but a mistake in their options must stop the start. So they
+ * are built once here, only for what they throw.
+ */
+function requireValidHandlerOptions(validation: ValidationOptions, server: Component): void {
   requireKnownKeys(validation, ['featureGates', 'vocabulary', 'strict'], 'option');
   cloudProfileHandler(() => validation);
   if (server !== undefined) {
     declaredFeaturesHandler({ nodes: new Map(), isReady: () => false, server });
   }
-  const tell = createQuestionLog(log);
-  let resolveSynced: (isSynced: boolean) => void = () => undefined;
-  const synced = new Promise<boolean>((resolve) => {
-    resolveSynced = resolve;
-  });
-  const changed = (): void => {
-    if (!hasSynced()) return;
-    tell(questions());
-    resolveSynced(true);
-  };
-  const sources = createSources({ client, log, metrics, clock: systemClock }, names, changed);
-  const questions = (): readonly QuestionState[] =>
-    (asked ?? allQuestions).map((question) => decideQuestionState(question, sources.reading));
-  const hasSynced = (): boolean => {
-    if (asked !== undefined) return questions().every(({ isAnswered }) => isAnswered);
-    const readings = [...names].map(sources.reading);
-    return readings.includes('read') && !readings.includes('unknown');
-  };
-
-  const onThrow = (err: unknown, uid: string): void =>
-    log.error({ err, uid }, 'Admission request could not be checked');
-  const review = (handler: Handler): Route => reviewRoute(handler, onThrow);
-  /** Without the caches, a valid object would be refused for a misleading reason. */
-  const ifAnswered = (question: WebhookQuestion, route: Route): Route => {
-    return (body) => {
-      const { isAnswered, reason } = decideQuestionState(question, sources.reading);
-      return isAnswered
-        ? route(body)
-        : { code: 503, body: { error: `${question} can't be checked: ${reason}` } };
-    };
-  };
-  const optionsOf = (): ValidationOptions => ({ ...validation, now: clock().toISOString() });
-  const withLookups = createLookups(client, sources);
-  const current =
-    (handlerOf: (lookups: Lookups) => Handler): Handler =>
-    (request) =>
-      withLookups((lookups) => handlerOf(lookups)(request), unavailable);
-  const gardener = (question: GardenerQuestion, handlerOf: (lookups: Lookups) => Handler): Route =>
-    review((request) => {
-      if (asksForNothing(question, request)) return allowed;
-      return isTooLarge(question, request) ? tooLarge : current(handlerOf)(request);
-    });
-  const isReady = sources.informer('nodes').hasSynced;
-  const filter: Route = async (body) => {
-    // Most pods fit on any node, known or not.
-    const unaided = await extenderRoute(server, undefined, isReady)(body);
-    const { FailedAndUnresolvableNodes: unfit = {} } =
-      unaided.body as Partial<ExtenderFilterResult>;
-    if (Object.keys(unfit).length === 0) return unaided;
-    return withLookups(
-      (lookups) => extenderRoute(server, lookups<Node>('nodes'))(body),
-      unfiltered,
-    );
-  };
-  const stopped = sources.start(signal).then(() => resolveSynced(false));
-  changed();
-  return {
-    routes: {
-      '/validate/shoots': ifAnswered(
-        'shoots',
-        gardener('shoots', (lookups) =>
-          shootHandler({ cloudProfileOf: (shoot) => findProfile(shoot, lookups), optionsOf }),
-        ),
-      ),
-      '/validate/cloudprofiles': gardener('cloudprofiles', () => cloudProfileHandler(optionsOf)),
-      '/validate/namespacedcloudprofiles': ifAnswered(
-        'namespacedcloudprofiles',
-        gardener('namespacedcloudprofiles', (lookups) =>
-          namespacedCloudProfileHandler(
-            (profile) => findParentProfile(profile, lookups),
-            optionsOf,
-          ),
-        ),
-      ),
-      '/validate/machinedeployments': gardener('machinedeployments', () =>
-        machineDeploymentHandler(optionsOf),
-      ),
-      '/validate/declared-features': review(
-        current((lookups) =>
-          declaredFeaturesHandler({ nodes: lookups<Node>('nodes'), isReady, server }),
-        ),
-      ),
-      '/extender/filter': filter,
-    },
-    hasSynced,
-    synced,
-    questions,
-    stopped,
-    stalledMilliseconds: sources.stalledMilliseconds,
-  };
 }
 
-/**
- * Offers only the kind that the Shoot names. With its parent, a NamespacedCloudProfile without a
- * status would be merged, but Gardener refuses its Shoots until it has written the status.
- */
-const findProfile = (shoot: Shoot, lookups: Lookups) =>
-  findCloudProfile(shoot, ({ kind, name, namespace }) => {
-    if (kind !== profileNamedBy(shoot).kind) return undefined;
-    if (kind === 'CloudProfile') return lookups<CloudProfile>('cloudprofiles').get(name);
-    return lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(`${namespace}/${name}`);
-  });
+/** Follows which questions can be answered. Once the webhook has synced, it logs each change. */
+class Readiness {
+  readonly synced: Promise<boolean>;
+  private resolveSynced: (hasSynced: boolean) => void = () => undefined;
+  private readonly lastLogged = new Map<WebhookQuestion, QuestionState>();
 
-const findParentProfile = (
-  { spec }: NamespacedCloudProfile,
-  lookups: Lookups,
-): CloudProfile | undefined => lookups<CloudProfile>('cloudprofiles').get(spec?.parent?.name ?? '');
+  constructor(
+    private readonly sources: Sources,
+    private readonly configured: readonly WebhookQuestion[] | undefined,
+    private readonly log: Logger,
+  ) {
+    this.synced = new Promise((resolve) => {
+      this.resolveSynced = resolve;
+    });
+  }
 
-const refusal = (code: number, reason: string, message: string): Verdict => ({
-  allowed: false,
-  status: { code, reason, message },
-});
+  update(): void {
+    if (!this.hasSynced()) return;
+    for (const state of this.questionStates()) this.logIfChanged(state);
+    this.resolveSynced(true);
+  }
 
-const tooLarge = refusal(
-  413,
-  'RequestEntityTooLarge',
-  'the object has too many entries to check: shorten its lists, or give the webhook more memory',
-);
+  stop(): void {
+    this.resolveSynced(false);
+  }
 
-const unavailable = (reason: string): Verdict =>
-  refusal(
-    503,
-    'ServiceUnavailable',
-    `the request cannot be checked now: ${reason}; try again later`,
-  );
+  hasSynced(): boolean {
+    if (this.configured !== undefined) {
+      return this.questionStates().every(({ isAnswered }) => isAnswered);
+    }
+    const states = this.sources.names.map((name) => this.sources.stateOf(name));
+    return states.includes('listed') && !states.includes('unknown');
+  }
 
-/**
- * The scheduler shows `Error` on the pod and tries again. Of a failed request it would show only
- * the status code.
- */
-const unfiltered = (reason: string): Answer => ({
-  code: 200,
-  body: { Error: `node declared features: ${reason}` },
-});
+  questionStates(): readonly QuestionState[] {
+    return (this.configured ?? allQuestions).map((question) =>
+      decideQuestionState(question, this.sources),
+    );
+  }
+
+  private logIfChanged(state: QuestionState): void {
+    const { question, reason } = state;
+    const last = this.lastLogged.get(question);
+    if (last !== undefined && last.reason === reason) return;
+    this.lastLogged.set(question, state);
+    if (reason === undefined) this.log.info({ question }, 'Question is answered');
+    else this.log.info({ question, reason }, 'Question is not answered');
+  }
+}

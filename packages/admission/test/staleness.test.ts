@@ -8,7 +8,7 @@ import {
   silentLogger,
 } from '@gardener-inplace/kube-runtime';
 import { sleep } from '@gardener-inplace/kube-runtime/internal';
-import { createSources } from '../src/sources.js';
+import { Sources } from '../src/sources.js';
 
 let clock: ManualClock;
 let stopping: AbortController;
@@ -67,12 +67,8 @@ async function start(watch: typeof server.watch) {
     },
   };
   const metrics = createMetrics({ program: 'webhook', version: '1.0.0', withProcess: false });
-  const sources = createSources(
-    { client, log, metrics, clock },
-    new Set(['nodes']),
-    () => undefined,
-  );
-  stopped = sources.start(stopping.signal);
+  const sources = new Sources({ client, log, metrics, clock }, ['nodes'], () => undefined);
+  stopped = sources.run(stopping.signal);
   await sources.informer('nodes').synced;
   return async (seconds: number) => {
     await clock.advance(seconds * 1000);
