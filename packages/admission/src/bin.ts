@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import {
   createKubeClient,
+  type KubeClient,
   type ProgramContext,
   runProgram,
   StartError,
@@ -25,86 +26,41 @@ const { version } = createRequire(import.meta.url)('../package.json') as {
  */
 const syncSeconds = 60;
 
-async function run({
-  config,
-  log,
-  metrics,
-  signal,
-  clientOptions,
-  serveProbes,
-  defer,
-}: ProgramContext<AdmissionConfig>): Promise<void> {
-  const {
-    kubernetesVersion,
-    featureGates = {},
-    kubeconfig,
-    certificateFile,
-    keyFile,
-    vocabulary,
-    strict,
-    questions,
-    port,
-  } = config;
-  const { webhook: observer } = metrics;
+type Context = ProgramContext<AdmissionConfig>;
+
+async function run(context: Context): Promise<void> {
+  const { config, clientOptions, defer } = context;
   const client = await createKubeClient({
-    kubeconfig,
+    kubeconfig: config.kubeconfig,
     ...(config.server && { server: { url: config.server } }),
     ...clientOptions,
   });
   defer('client', () => client.close());
 
-  let isListening = false;
-  const listening = (): string | undefined => (isListening ? undefined : 'not listening yet');
-  async function serve(routes: Webhook['routes'], isReady: () => boolean): Promise<void> {
-    const tls =
-      certificateFile === undefined || keyFile === undefined
-        ? undefined
-        : { certificateFile, keyFile };
-    const pair = await (config.selfSigned === true
-      ? registerSelfSigned(client, log, signal)
-      : tls && readCertificate(tls));
-    if (signal.aborted) return;
-    const server = await openServer({ routes, tls, port, log, isReady, observer }, pair);
-    defer('server', () => server.stop());
-    isListening = true;
-    log.info({ url: server.url }, 'Webhook started');
-    if (!signal.aborted) await once(signal, 'abort');
-  }
-  if (config.inPlacePools === true) {
-    log.info({ url: await serveProbes({ readyz: { webhook: listening } }) }, 'Probes started');
-    return serve(poolRoutes(client, log, config.controllerNamespace), () => true);
-  }
+  if (config.inPlacePools === true) await runForInPlacePools(context, client);
+  else await runWithCaches(context, client);
+}
 
-  // The caches outlive the signal, because reviews in progress still read them.
-  const watching = new AbortController();
-  const validation = {
-    featureGates,
-    ...(vocabulary && { vocabulary }),
-    ...(strict !== undefined && { strict }),
-  };
-  const webhook = openWebhook(
-    {
-      client,
-      log,
-      validation,
-      server: { version: kubernetesVersion, featureGates },
-      questions,
-      metrics,
-    },
-    watching.signal,
-  );
-  defer('caches', () => {
-    watching.abort();
-    return webhook.stopped;
-  });
+async function runForInPlacePools(context: Context, client: KubeClient): Promise<void> {
+  const { config, log, serveProbes } = context;
+  const listener = new Listener(context, client);
+  const url = await serveProbes({ readyz: { webhook: () => listener.check() } });
+  log.info({ url }, 'Probes started');
+  await listener.serve(poolRoutes(client, log, config.controllerNamespace), () => true);
+}
 
+async function runWithCaches(context: Context, client: KubeClient): Promise<void> {
+  const { log, signal, serveProbes } = context;
+  const listener = new Listener(context, client);
+  const webhook = startCaches(context, client);
   const url = await serveProbes({
     readyz: {
       caches: () => (webhook.hasSynced() ? undefined : 'the caches are not filled yet'),
-      webhook: listening,
+      webhook: () => listener.check(),
     },
   });
   log.info({ url }, 'Probes started');
+
   const health = () => ({
     stalledMilliseconds: webhook.stalledMilliseconds(),
     lastFailure: undefined,
@@ -114,11 +70,64 @@ async function run({
     timeoutMilliseconds: syncSeconds * 1000,
   }).catch(() => false);
   if (signal.aborted) return;
-  if (!webhook.hasSynced()) throw notReady(webhook);
-  await serve(webhook.routes, webhook.hasSynced);
+  if (!webhook.hasSynced()) throw syncFailure(webhook);
+  await listener.serve(webhook.routes, webhook.hasSynced);
 }
 
-function notReady({ questions }: Webhook): StartError {
+function startCaches({ config, log, metrics, defer }: Context, client: KubeClient) {
+  const { kubernetesVersion: version, featureGates = {}, vocabulary, strict, questions } = config;
+  const validation = {
+    featureGates,
+    ...(vocabulary && { vocabulary }),
+    ...(strict !== undefined && { strict }),
+  };
+  // The caches outlive the program's signal, because reviews in progress still read them.
+  const watching = new AbortController();
+  const webhook = openWebhook(
+    { client, log, validation, server: { version, featureGates }, questions, metrics },
+    watching.signal,
+  );
+  defer('caches', () => {
+    watching.abort();
+    return webhook.stopped;
+  });
+  return webhook;
+}
+
+/** The webhook's port, and its readiness check. */
+class Listener {
+  private isListening = false;
+
+  constructor(
+    private readonly context: Context,
+    private readonly client: KubeClient,
+  ) {}
+
+  /** Gets the certificate, and serves the routes until the program's signal aborts. */
+  async serve(routes: Webhook['routes'], isReady: () => boolean): Promise<void> {
+    const { config, log, metrics, signal, defer } = this.context;
+    const { certificateFile, keyFile, port } = config;
+    const hasFiles = certificateFile !== undefined && keyFile !== undefined;
+    const tls = hasFiles ? { certificateFile, keyFile } : undefined;
+    const pair = await (config.selfSigned === true
+      ? registerSelfSigned(this.client, log, signal)
+      : tls && readCertificate(tls));
+    if (signal.aborted) return;
+
+    const observer = metrics.webhook;
+    const server = await openServer({ routes, tls, port, log, isReady, observer }, pair);
+    defer('server', () => server.stop());
+    this.isListening = true;
+    log.info({ url: server.url }, 'Webhook started');
+    if (!signal.aborted) await once(signal, 'abort');
+  }
+
+  check(): string | undefined {
+    return this.isListening ? undefined : 'not listening yet';
+  }
+}
+
+function syncFailure({ questions }: Webhook): StartError {
   const reasons = questions().flatMap(({ question, reason }) =>
     reason === undefined ? [] : [`${question}, because ${reason}`],
   );
