@@ -58,9 +58,7 @@ export interface WebhookManifestOptions {
   readonly target?: { readonly user: string; readonly secret: string };
   /** Run one pod, in the network of its node. Default: false. */
   readonly hostNetwork?: boolean;
-  /**
-   * `https://HOST:PORT` at which the pods reach the API server. Default: the Service `kubernetes`.
-   */
+  /** `https://HOST:PORT` of the API server, for the pods. Default: the Service `kubernetes`. */
   readonly apiServer?: string;
   /**
    * Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512.
@@ -74,12 +72,13 @@ const tlsFolder = '/etc/gardener-inplace-tls';
 const targetFolder = '/etc/gardener-inplace-target';
 
 const { string, label, name, fixedPort, object } = configTypes;
+// The manifests decide how the pods reach the API server and get their certificate.
 const {
   kubeconfig: _kubeconfig,
   server: _server,
   certificateFile: _certificate,
   keyFile: _key,
-  selfSigned: _own,
+  selfSigned: _selfSigned,
   ...podFields
 } = admissionFields;
 
@@ -120,16 +119,13 @@ const manifestOptionsFormat = defineConfig<WebhookManifestOptions>(
   ]),
   ({ config, authority, target, tlsSecret }) => {
     const { kubernetesVersion, ...rest } = (config ?? {}) as Record<string, unknown>;
+    const maySelfSign = rest['inPlacePools'] === true && (target ?? tlsSecret) === undefined;
     return [
       ...versionProblems('config.kubernetesVersion', kubernetesVersion),
       ...gateProblems('config.featureGates', rest['featureGates']),
       ...portProblems('config.port', rest),
       ...questionProblems('config.questions', rest),
-      ...(authority === 'self-signed' &&
-      rest['inPlacePools'] === true &&
-      (target ?? tlsSecret) === undefined
-        ? []
-        : authorityProblems(authority)),
+      ...(maySelfSign && authority === 'self-signed' ? [] : authorityProblems(authority)),
     ];
   },
 );
@@ -151,20 +147,25 @@ const manifestOptionsFormat = defineConfig<WebhookManifestOptions>(
 export function webhookManifests(
   options: WebhookManifestOptions,
 ): Readonly<Record<'control' | 'target', readonly Manifest[]>> {
-  const { image, namespace, config, authority, target } = manifestOptionsFormat.check(
-    options,
-    'webhookManifests',
-  );
-  const { tlsSecret = `${program}-tls`, memoryMebibytes = 512 } = options;
-  const {
-    kubernetesVersion: version,
-    featureGates = {},
-    questions,
-    port = defaultPorts.port,
-    probePort = defaultPorts.probePort,
-  } = config;
-  const selfSigned = authority === 'self-signed';
-  const file: AdmissionConfig = {
+  manifestOptionsFormat.check(options, 'webhookManifests');
+  const workload = buildWorkload(options);
+  const access = buildAccess(options);
+  const registration = buildRegistration(options);
+  if (options.target) return { control: workload, target: [...access, registration] };
+
+  const account = `system:serviceaccount:${options.namespace}:${program}`;
+  const guard = isSelfSigned(options) ? selfSignedGuard(account) : [];
+  return { control: [...guard, ...access, ...workload, registration], target: [] };
+}
+
+const isSelfSigned = ({ authority }: WebhookManifestOptions): boolean =>
+  authority === 'self-signed';
+
+function buildWorkload(options: WebhookManifestOptions): readonly Manifest[] {
+  const { config, target, tlsSecret = `${program}-tls`, memoryMebibytes = 512 } = options;
+  const { port = defaultPorts.port, probePort = defaultPorts.probePort } = config;
+  const selfSigned = isSelfSigned(options);
+  const configFile: AdmissionConfig = {
     ...config,
     ...(selfSigned
       ? { selfSigned }
@@ -174,9 +175,9 @@ export function webhookManifests(
   const objects = programManifests({
     name: program,
     container: 'webhook',
-    namespace,
-    image,
-    configText: `${JSON.stringify(file, undefined, 2)}\n`,
+    namespace: options.namespace,
+    image: options.image,
+    configText: `${JSON.stringify(configFile, undefined, 2)}\n`,
     memoryMebibytes,
     probePort,
     hostNetwork: options.hostNetwork,
@@ -187,39 +188,40 @@ export function webhookManifests(
       ...(target && { target: { secretName: target.secret, mountPath: targetFolder } }),
     },
   });
-  const workload = config.inPlacePools
-    ? forInPlacePools(objects)
-    : withIngress(objects, port, target !== undefined);
-  const poolRules = [...poolWebhookAccess, ...(selfSigned ? [selfSignedAccess] : [])];
-  const guard = selfSigned
-    ? selfSignedGuard(`system:serviceaccount:${namespace}:${program}`)
-    : [];
-  const access = accessManifests({
-    program,
-    ...(config.inPlacePools
-      ? { name: `${program}:in-place-pools`, rules: poolRules }
-      : { rules: admissionAccess(questions) }),
-    subject: target
-      ? { kind: 'User', name: target.user }
-      : { kind: 'ServiceAccount', name: program, namespace },
-  });
+  if (config.inPlacePools) return forInPlacePools(objects);
+  return withIngress(objects, port, target !== undefined);
+}
+
+function buildAccess(options: WebhookManifestOptions): readonly Manifest[] {
+  const { namespace, config, target } = options;
+  const subject = target
+    ? ({ kind: 'User', name: target.user } as const)
+    : ({ kind: 'ServiceAccount', name: program, namespace } as const);
+  if (!config.inPlacePools) {
+    return accessManifests({ program, rules: admissionAccess(config.questions), subject });
+  }
+  const rules = [...poolWebhookAccess, ...(isSelfSigned(options) ? [selfSignedAccess] : [])];
+  return accessManifests({ program, name: `${program}:in-place-pools`, rules, subject });
+}
+
+function buildRegistration(options: WebhookManifestOptions): Manifest {
+  const { namespace, config, authority, target } = options;
   // A hosted API server would look a Service up among its own objects, but it can use the DNS of
   // the cluster that hosts it.
   const at = target
     ? { url: `https://${program}.${namespace}.svc` }
     : { service: { namespace, name: program } };
-  const givenAuthority = selfSigned ? undefined : authority;
-  const registration = config.inPlacePools
-    ? poolWebhookConfiguration(at, givenAuthority)
-    : (webhookConfiguration({
-        at,
-        authority,
-        server: { version, featureGates },
-        ...(questions && { questions }),
-      }) as Manifest);
-  return target
-    ? { control: workload, target: [...access, registration] }
-    : { control: [...guard, ...access, ...workload, registration], target: [] };
+  if (config.inPlacePools) {
+    return poolWebhookConfiguration(at, isSelfSigned(options) ? undefined : authority);
+  }
+  const { kubernetesVersion: version, featureGates = {}, questions } = config;
+  const server = { version, featureGates };
+  return webhookConfiguration({
+    at,
+    authority,
+    server,
+    ...(questions && { questions }),
+  }) as Manifest;
 }
 
 /**
