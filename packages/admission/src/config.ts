@@ -12,9 +12,7 @@ import { allQuestions, type WebhookQuestion } from './questions.js';
 export interface AdmissionConfig {
   /** Kubernetes version of the API server, for example `1.36.2`. */
   readonly kubernetesVersion: string;
-  /**
-   * Feature gates of Kubernetes and Gardener. New in-place pools need `InPlaceNodeUpdates: true`.
-   */
+  /** Gates of Kubernetes and Gardener. New in-place pools need `InPlaceNodeUpdates: true`. */
   readonly featureGates?: Readonly<Record<string, boolean>>;
   /** Path of a kubeconfig. Default: as kubectl, then the pod's service account. */
   readonly kubeconfig?: string;
@@ -110,7 +108,7 @@ export const versionProblems = (path: string, version: unknown): readonly Config
     ? []
     : [{ path, detail: 'is not a version', help: 'write it like 1.36.2' }];
 
-/** The gate that was meant would keep its default, and so might turn off a check. */
+/** If a gate is misspelt, the real one keeps its default, which may turn off a check. */
 export const gateProblems = (path: string, featureGates: unknown): readonly ConfigProblem[] =>
   misspeltGates(featureGates).map((detail) => ({ path, detail, help: 'correct the name' }));
 
@@ -136,34 +134,34 @@ export const questionProblems = (
     ? [{ path, detail: 'has no effect with inPlacePools', help: 'remove it' }]
     : [];
 
-const configFormat = defineConfig<AdmissionConfig>(
-  admissionConfigSchema,
-  ({ kubernetesVersion, certificateFile, keyFile, ...rest }) => [
-    ...versionProblems('kubernetesVersion', kubernetesVersion),
-    ...gateProblems('featureGates', rest['featureGates']),
-    ...portProblems('port', rest),
-    ...questionProblems('questions', rest),
-    ...(rest['selfSigned'] === true &&
-    (rest['inPlacePools'] !== true || certificateFile !== undefined)
-      ? [
-          {
-            path: 'selfSigned',
-            detail: 'needs inPlacePools, and no certificateFile',
-            help: 'remove it, and give the webhook a certificate',
-          },
-        ]
-      : []),
-    ...((certificateFile === undefined) === (keyFile === undefined)
-      ? []
-      : [
-          {
-            path: 'certificateFile',
-            detail: 'must be set together with keyFile',
-            help: 'set both, or neither for plain HTTP on loopback',
-          },
-        ]),
-  ],
-);
+function certificateProblems(config: Readonly<Record<string, unknown>>): readonly ConfigProblem[] {
+  const { selfSigned, inPlacePools, certificateFile, keyFile } = config;
+  const problems: ConfigProblem[] = [];
+  const maySelfSign = inPlacePools === true && certificateFile === undefined;
+  if (selfSigned === true && !maySelfSign) {
+    problems.push({
+      path: 'selfSigned',
+      detail: 'needs inPlacePools, and no certificateFile',
+      help: 'remove it, and give the webhook a certificate',
+    });
+  }
+  if ((certificateFile === undefined) !== (keyFile === undefined)) {
+    problems.push({
+      path: 'certificateFile',
+      detail: 'must be set together with keyFile',
+      help: 'set both, or neither for plain HTTP on loopback',
+    });
+  }
+  return problems;
+}
+
+const configFormat = defineConfig<AdmissionConfig>(admissionConfigSchema, (config) => [
+  ...versionProblems('kubernetesVersion', config['kubernetesVersion']),
+  ...gateProblems('featureGates', config['featureGates']),
+  ...portProblems('port', config),
+  ...questionProblems('questions', config),
+  ...certificateProblems(config),
+]);
 
 /**
  * Parses and checks the webhook's configuration.

@@ -29,11 +29,11 @@ export type GardenerQuestion = Exclude<WebhookQuestion, 'declared-features'>;
 
 const writeOperations = ['CREATE', 'UPDATE'] as const;
 
-/** Annotations that ask for something that a rule may refuse. */
+/** The annotations that request an operation, which a rule may refuse. */
 export const judgedAnnotations = (question: GardenerQuestion): readonly string[] =>
   question === 'shoots' ? [operations.annotation, operations.maintenanceAnnotation] : [];
 
-interface Stored {
+interface GardenerObject {
   readonly metadata?: { readonly annotations?: Readonly<Record<string, unknown>> };
   readonly spec?: unknown;
 }
@@ -58,8 +58,8 @@ export function asksForNothing(
   question: GardenerQuestion,
   { operation, object, oldObject }: AdmissionRequest,
 ): boolean {
-  const after = object as Stored | null | undefined;
-  const before = oldObject as Stored | null | undefined;
+  const after = object as GardenerObject | null | undefined;
+  const before = oldObject as GardenerObject | null | undefined;
   if (operation !== 'UPDATE' || !after?.spec || !isDeepStrictEqual(after.spec, before?.spec)) {
     return false;
   }
@@ -73,28 +73,22 @@ function gardenerMatching(question: GardenerQuestion): Matching {
   const isMachineApi = question === 'machinedeployments';
   const group = isMachineApi ? 'machine.sapcloud.io' : 'core.gardener.cloud';
   const version = isMachineApi ? 'v1alpha1' : 'v1beta1';
-  const isSet = (object: string, name: string) =>
+  const hasAnnotation = (object: string, name: string) =>
     `has(${object}.metadata.annotations) && '${name}' in ${object}.metadata.annotations`;
-  const listIn = (object: string, name: string) =>
+  const operationList = (object: string, name: string) =>
     `${object}.metadata.annotations['${name}'].split(';').map(entry, entry.trim())`;
-  const addsNothing = (name: string) =>
-    `${isSet('oldObject', name)} && ${listIn('object', name)}.all(asked, asked in ${listIn('oldObject', name)})`;
+  const addsNoOperation = (name: string) =>
+    `${hasAnnotation('oldObject', name)} && ${operationList('object', name)}.all(asked, asked in ${operationList('oldObject', name)})`;
   const expression = [
     "request.operation != 'UPDATE'",
     '!has(object.spec) || !has(oldObject.spec) || object.spec != oldObject.spec',
     ...judgedAnnotations(question).map(
-      (name) => `(${isSet('object', name)} && !(${addsNothing(name)}))`,
+      (name) => `(${hasAnnotation('object', name)} && !(${addsNoOperation(name)}))`,
     ),
   ].join(' || ');
+  const rule = { apiGroups: [group], apiVersions: [version], resources: [question] };
   return {
-    rules: [
-      {
-        apiGroups: [group],
-        apiVersions: [version],
-        resources: [question],
-        operations: writeOperations,
-      },
-    ],
+    rules: [{ ...rule, operations: writeOperations }],
     matchConditions: [{ name: 'asks-for-a-change', expression }],
   };
 }
@@ -105,14 +99,8 @@ function gardenerMatching(question: GardenerQuestion): Matching {
  */
 const isChecked = (path: string, server: Component | undefined): boolean => {
   const [resource = '', subresource = ''] = path.split('/');
-  return (
-    server === undefined ||
-    !admit(
-      { operation: 'UPDATE', resource, subresource, object: null },
-      { nodes: new Map() },
-      server,
-    ).allowed
-  );
+  const request = { operation: 'UPDATE', resource, subresource, object: null } as const;
+  return server === undefined || !admit(request, { nodes: new Map() }, server).allowed;
 };
 
 const generationExpression = (pod: string): string =>
@@ -163,8 +151,8 @@ function declaredFeaturesMatching(server: Component | undefined): Matching {
 }
 
 /**
- * There are no rules if this server has nothing to ask. Without `server`, the result suits every
- * version and gate.
+ * There are no rules if nothing is checked for this server. Without `server`, the result suits
+ * every version and gate.
  */
 export const buildMatching = (question: WebhookQuestion, server: Component | undefined): Matching =>
   question === 'declared-features' ? declaredFeaturesMatching(server) : gardenerMatching(question);

@@ -26,7 +26,7 @@ export function webhookConfiguration(options: WebhookConfigurationOptions): obje
   const { name = 'gardener-inplace', at, authority, questions = allQuestions, server } = options;
   const otherNamespaces = {
     matchExpressions: [
-      { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: unasked(at) },
+      { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: exemptNamespaces(at) },
     ],
   };
   return {
@@ -56,7 +56,7 @@ export function webhookConfiguration(options: WebhookConfigurationOptions): obje
   };
 }
 
-/** They are on by default since Kubernetes 1.28. */
+/** Match conditions are on by default since Kubernetes 1.28. */
 function hasMatchConditions(version: string | undefined): boolean {
   const parsed = parseVersion(version ?? '');
   return !parsed.ok || parsed.value.major !== 1 || parsed.value.minor >= 28;
@@ -67,7 +67,7 @@ export const buildClientConfig = (at: WebhookPlace, path: string): object =>
     ? { url: `${at.url.replace(/\/$/, '')}${path}` }
     : { service: { ...at.service, path } };
 
-const unasked = (at: WebhookPlace): readonly string[] =>
+const exemptNamespaces = (at: WebhookPlace): readonly string[] =>
   at.service === undefined || at.service.namespace === 'kube-system'
     ? ['kube-system']
     : ['kube-system', at.service.namespace];

@@ -40,16 +40,19 @@ export interface WebhookConfigurationOptions {
 
 const { name, fixedPort, object } = configTypes;
 
-const caBundle = {
+const authorityProblem = {
   detail: 'must be certificates in PEM, and nothing else',
   help: "pass the CA's certificate, usually from ca.crt",
 };
 
-/** By mistake it may be a key, so `authorityProblems` checks it without showing it. */
-export const authoritySchema: ConfigSchema = { description: caBundle.help };
+/**
+ * This accepts any value, because an error of the schema would show it, and a user may pass a
+ * private key by mistake. `authorityProblems` checks it instead.
+ */
+export const authoritySchema: ConfigSchema = { description: authorityProblem.help };
 
 export const authorityProblems = (authority: unknown): readonly ConfigProblem[] =>
-  isAuthority(authority) ? [] : [{ path: 'authority', ...caBundle }];
+  isAuthority(authority) ? [] : [{ path: 'authority', ...authorityProblem }];
 
 export const questionsSchema: ConfigSchema = {
   type: 'array',
@@ -91,22 +94,13 @@ const webhookOptionFields: Readonly<Record<keyof WebhookConfigurationOptions, Co
 export const webhookOptionsFormat = defineConfig<WebhookConfigurationOptions>(
   object('Options of webhookConfiguration.', webhookOptionFields, ['at', 'authority']),
   ({ at, authority, server }) => [
-    ...placeProblems(at ?? {}),
+    ...placeProblems((at ?? {}) as Record<string, unknown>),
     ...authorityProblems(authority),
-    ...versionProblems(
-      'server.version',
-      (server as { readonly version?: unknown } | undefined)?.version,
-    ),
+    ...versionProblems('server.version', (server as { version?: unknown } | undefined)?.version),
   ],
 );
 
-function placeProblems({
-  url,
-  service,
-}: {
-  readonly url?: unknown;
-  readonly service?: unknown;
-}): readonly ConfigProblem[] {
+function placeProblems({ url, service }: Record<string, unknown>): readonly ConfigProblem[] {
   if ((url === undefined) === (service === undefined)) {
     return [{ path: 'at', detail: 'must be either url or service', help: 'set exactly one' }];
   }
@@ -117,12 +111,12 @@ function placeProblems({
 
 const isAuthority = (value: unknown): boolean => {
   if (typeof value !== 'string') return false;
-  const begins = value.match(/-----BEGIN /g) ?? [];
+  const pemBlocks = value.match(/-----BEGIN /g) ?? [];
   const certificates =
     value.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
   return (
     certificates.length > 0 &&
-    certificates.length === begins.length &&
+    certificates.length === pemBlocks.length &&
     certificates.every(isCertificate)
   );
 };
