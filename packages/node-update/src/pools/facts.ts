@@ -2,12 +2,16 @@ import type { Node } from '@gardener-inplace/api';
 import type { HostReport } from '@gardener-inplace/node-state/agent';
 import type { CommandResult } from '../ports.js';
 import type { Timeouts } from '../settings.js';
-import type { MonotonicMoment, PoolJournal } from './journal.js';
+import type { PoolJournal } from './journal.js';
 import type { Work } from './work.js';
 
-/** What `decidePoolAction` decides from. Its moment is the present. */
-export interface PoolFacts extends MonotonicMoment {
+/** What `decidePoolAction` decides from. */
+export interface PoolFacts {
   readonly journal: PoolJournal;
+  /** ID of the current boot. */
+  readonly bootID: string;
+  /** Milliseconds on the monotonic clock, for deadlines and pauses. */
+  readonly monotonicNow: number;
   /** Milliseconds since the epoch. */
   readonly now: number;
   readonly timeouts: Pick<Timeouts, 'poll' | 'reboot'> & Partial<Timeouts>;
@@ -117,10 +121,10 @@ export const looksAtNode = ({ run, command }: PoolJournal, bootID: string): bool
 
 /** The journal with a command that is about to start. */
 export function withCommand(
-  { journal, bootID, since, now }: PoolFacts,
+  { journal, bootID, monotonicNow, now }: PoolFacts,
   name: 'prepare' | 'apply',
   work: Work,
 ): PoolJournal {
-  const id = [name, work.environment['NODE_NAME'], bootID, now, since].join('/');
-  return { ...journal, command: { id, name, work, bootID, since } };
+  const id = [name, work.environment['NODE_NAME'], bootID, now, monotonicNow].join('/');
+  return { ...journal, command: { id, name, work, bootID, since: monotonicNow } };
 }

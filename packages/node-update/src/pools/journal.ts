@@ -63,7 +63,7 @@ export function journalFor(
  * A point in time that a correction of the clock does not move. `since` is monotonic, so it counts
  * only within that boot.
  */
-export interface MonotonicMoment {
+interface MonotonicMoment {
   readonly bootID: string;
   readonly since: number;
 }
@@ -80,7 +80,7 @@ const poolSteps = [
   'report',
 ] as const;
 
-/** One update of the drained node. Its moment is the start of the step. */
+/** One update of the drained node. `bootID` and `since` say when its current step began. */
 export interface PoolRun extends MonotonicMoment {
   readonly work: Work;
   readonly order: Order;

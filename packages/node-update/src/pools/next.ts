@@ -97,7 +97,7 @@ function assessPool(
     untilNextCheck:
       answer.since +
       (report.state === 'error' ? Math.min(work.interval, minute) : work.interval) -
-      facts.since,
+      facts.monotonicNow,
   };
 }
 
@@ -121,7 +121,7 @@ const begin = ({ isConfirmed }: PoolFacts, journal: PoolJournal): PoolAction =>
 
 /** The run that the Node's marks ask for, if any. */
 function orderedRun(facts: PoolFacts, node: Node, obeyedPool: ObeyedPool): PoolRun | undefined {
-  const { journal, bootID, since, now } = facts;
+  const { journal, bootID, monotonicNow, now } = facts;
   const { work, isClaimedOnRequest: isOnRequest } = obeyedPool;
   const { ready, result, target, attempt } = readiness(node);
   if (!ready || result !== undefined || target === undefined) return undefined;
@@ -130,7 +130,7 @@ function orderedRun(facts: PoolFacts, node: Node, obeyedPool: ObeyedPool): PoolR
     isOnRequest,
     order: orderOf(node, { now: new Date(now), bootID }),
     bootID,
-    since,
+    since: monotonicNow,
     starts: { prepare: 0, apply: 0 },
   };
   const claimedAt = Date.parse(readMarks(node).claim?.since ?? '') || 0;

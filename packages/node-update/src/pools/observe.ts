@@ -81,7 +81,7 @@ export async function observeForPools(
     journal,
     timeouts,
     bootID,
-    since: monotonic(ports.clock),
+    monotonicNow: monotonic(ports.clock),
     now: ports.clock.now(),
   };
 }

@@ -142,7 +142,7 @@ async function carryOutAction(action: PoolAction, context: ActionContext): Promi
 
 /** Shortens a wait so that it ends when the list of pools expires. Pools are not watched. */
 function limitWait(milliseconds: number, { agent, memory, facts }: ActionContext): number {
-  const untilListExpires = memory.pools === undefined ? 0 : memory.pools.until - facts.since;
+  const untilListExpires = memory.pools === undefined ? 0 : memory.pools.until - facts.monotonicNow;
   const limit = untilListExpires > 0 ? untilListExpires : polls.maxWait * agent.timeouts.poll;
   return Math.min(milliseconds, limit);
 }
@@ -160,7 +160,7 @@ async function patchNode(
   if (patchedNode === undefined) return agent.timeouts.poll / 10;
 
   memory.hasAsked = asksToReboot === true;
-  if (memory.hasAsked) memory.askedAt = facts.since;
+  if (memory.hasAsked) memory.askedAt = facts.monotonicNow;
   return 0;
 }
 
@@ -249,7 +249,10 @@ async function requestReboot({ agent, memory, facts }: ActionContext): Promise<v
   // A second try needs a new agreement of the controller.
   memory.hasAsked = false;
 
-  const request = { since: facts.since, first: facts.rebootRequest?.first ?? facts.since };
+  const request = {
+    since: facts.monotonicNow,
+    first: facts.rebootRequest?.first ?? facts.monotonicNow,
+  };
   memory.rebootRequest = await ports.reboot().then(
     () => request,
     (error: unknown) => ({ ...request, error: errorDetail(error) }),

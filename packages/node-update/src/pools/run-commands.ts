@@ -70,7 +70,7 @@ function pauseBeforeRestart(facts: PoolFacts, run: PoolRun, name: Command['name'
 
   const wasStartedInThisBoot = run.changedOn === facts.bootID;
   const delay = wasStartedInThisBoot ? polls.shutdown : polls.network;
-  return run.since + delay * facts.timeouts.poll - facts.since;
+  return run.since + delay * facts.timeouts.poll - facts.monotonicNow;
 }
 
 function chooseStepAfterApply(facts: PoolFacts, { work, request }: PoolRun): PoolRun['step'] {
@@ -105,7 +105,7 @@ export function followCommand(facts: PoolFacts, command: Command): PoolAction {
 }
 
 function isOverdue(facts: PoolFacts, command: Command): boolean {
-  return facts.since - command.since >= command.work.timeout;
+  return facts.monotonicNow - command.since >= command.work.timeout;
 }
 
 function hasRebootedSince(facts: PoolFacts, command: Command): boolean {

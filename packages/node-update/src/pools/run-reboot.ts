@@ -45,17 +45,17 @@ export function continueReboot(facts: PoolFacts, run: PoolRun): PoolAction {
 }
 
 /** Returns the milliseconds that count against the timeout. The wait for an agreement does not. */
-function timeSpentRebooting({ rebootRequest, since }: PoolFacts, run: PoolRun): number {
-  if (run.asksToReboot !== true) return since - run.since;
-  return rebootRequest === undefined ? 0 : since - rebootRequest.first;
+function timeSpentRebooting({ rebootRequest, monotonicNow }: PoolFacts, run: PoolRun): number {
+  if (run.asksToReboot !== true) return monotonicNow - run.since;
+  return rebootRequest === undefined ? 0 : monotonicNow - rebootRequest.first;
 }
 
 /** Whether the host has yet to be told to reboot, or has refused long enough ago to try again. */
-function isRebootDue({ rebootRequest, since, timeouts }: PoolFacts): boolean {
+function isRebootDue({ rebootRequest, monotonicNow, timeouts }: PoolFacts): boolean {
   if (rebootRequest === undefined) return true;
 
   const wasRefused = rebootRequest.error !== undefined;
-  return wasRefused && since - rebootRequest.since >= polls.rebootAgain * timeouts.poll;
+  return wasRefused && monotonicNow - rebootRequest.since >= polls.rebootAgain * timeouts.poll;
 }
 
 /**
@@ -93,12 +93,12 @@ function rebootOnceAgreed(facts: PoolFacts, run: PoolRun): PoolAction {
  * such requests does so within seconds, even if it does not agree.
  */
 export function isRebootRequestUnanswered(facts: PoolFacts): boolean {
-  const { node, journal, hasAsked, askedAt, since, timeouts } = facts;
+  const { node, journal, hasAsked, askedAt, monotonicNow, timeouts } = facts;
 
   const isWaitingForAnswer = journal.run?.step === 'reboot' && hasAsked === true;
   if (!isWaitingForAnswer || askedAt === undefined) return false;
 
-  const isOverdue = since - askedAt >= polls.acknowledgement * timeouts.poll;
+  const isOverdue = monotonicNow - askedAt >= polls.acknowledgement * timeouts.poll;
   return isOverdue && rebootAnnotationOf(node) === 'asked';
 }
 
@@ -116,8 +116,8 @@ function rebootAnnotationOf(node: Node | undefined): string | undefined {
 
 /** Waits for a shutdown that is scheduled or has begun, and fails the run if it takes too long. */
 export function awaitShutdown(facts: PoolFacts, run: PoolRun): PoolAction {
-  const { since, timeouts } = facts;
-  if (since - run.since < timeouts.reboot) return wait(timeouts.poll);
+  const { monotonicNow, timeouts } = facts;
+  if (monotonicNow - run.since < timeouts.reboot) return wait(timeouts.poll);
 
   const cause = `a shutdown is scheduled or has begun, and the host was not back within ${durationText(timeouts.reboot)}`;
   return failRun(facts, run, `NOT_REBOOTED: ${cause}; reboot it, or run "shutdown -c", then retry`);

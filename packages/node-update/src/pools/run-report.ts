@@ -57,7 +57,7 @@ function requireLiveKubelet(facts: PoolFacts, run: PoolRun, node: Node): PoolAct
   if (problem === undefined) return undefined;
 
   const { kubeletHealth: timeout = defaultTimeouts.kubeletHealth, poll } = facts.timeouts;
-  if (facts.since - kubelet.since < timeout) return wait(poll);
+  if (facts.monotonicNow - kubelet.since < timeout) return wait(poll);
 
   return failRun(
     facts,
@@ -71,7 +71,7 @@ function requireLiveKubelet(facts: PoolFacts, run: PoolRun, node: Node): PoolAct
  * Ready proves nothing, because a silent node keeps it for 50 seconds.
  */
 function findKubeletProblem(
-  { bootID, since, timeouts }: PoolFacts,
+  { bootID, monotonicNow, timeouts }: PoolFacts,
   run: PoolRun,
   node: Node,
   { first: firstRenewal, latest: latestRenewal, health }: KubeletSigns,
@@ -90,7 +90,7 @@ function findKubeletProblem(
   }
 
   if (health !== undefined) {
-    const isStable = health.healthy && since - health.since >= healthyPolls * timeouts.poll;
+    const isStable = health.healthy && monotonicNow - health.since >= healthyPolls * timeouts.poll;
     return isStable ? undefined : health.detail;
   }
 

@@ -15,11 +15,11 @@ export function goToStep(facts: PoolFacts, run: PoolRun, step: PoolRun['step']):
 
 /** Returns the run with a step that begins now. The step's deadlines count from this moment. */
 export function enterStep(
-  { bootID, since }: PoolFacts,
+  { bootID, monotonicNow }: PoolFacts,
   run: PoolRun,
   step: PoolRun['step'],
 ): PoolRun {
-  return { ...run, step, bootID, since };
+  return { ...run, step, bootID, since: monotonicNow };
 }
 
 /** Saves the failure and the work that it leaves undone. The step `report` then publishes it. */
@@ -62,11 +62,11 @@ export function requireDrainedNode(
   run: PoolRun,
   failure: PoolFailure,
 ): PoolAction | undefined {
-  const { node, unreadSince, since, timeouts } = facts;
+  const { node, unreadSince, monotonicNow, timeouts } = facts;
 
   if (unreadSince !== undefined) {
     // The run goes on after the timeout, because the action may be what brings the API server back.
-    const isWorthWaiting = since - unreadSince < nodeReadTimeout(timeouts);
+    const isWorthWaiting = monotonicNow - unreadSince < nodeReadTimeout(timeouts);
     return isWorthWaiting ? wait(timeouts.poll) : undefined;
   }
 

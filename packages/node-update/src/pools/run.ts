@@ -122,7 +122,7 @@ function checkHost(facts: PoolFacts, run: PoolRun): PoolAction {
   if (report.state === 'up-to-date') return goToStep(facts, { ...run, report }, 'report');
 
   if (isHostSettling(facts, run, answer)) {
-    const pause = answer.since + polls.askAgain * facts.timeouts.poll - facts.since;
+    const pause = answer.since + polls.askAgain * facts.timeouts.poll - facts.monotonicNow;
     return pause > 0 ? wait(pause) : { do: 'ask', work: run.work };
   }
 

@@ -31,7 +31,7 @@ const facts: PoolFacts = {
   answers: new Map(),
   timeouts: { poll: 1000, reboot: 600_000 },
   bootID: 'boot-1',
-  since: 60_000,
+  monotonicNow: 60_000,
   now: 0,
 };
 
