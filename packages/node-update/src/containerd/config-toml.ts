@@ -46,8 +46,8 @@ export function patchConfigToml(
   const before = readToml(text);
   const config = upgraded(before, release);
   const base = folderEdits(config, release).reduce(edited, config);
-  const patched = (isThorough: boolean): string =>
-    writeToml(withSettings(base, settings, release, isThorough));
+  const patched = (withOptionalEdits: boolean): string =>
+    writeToml(withSettings(base, settings, release, withOptionalEdits));
   const wanted = patched(true);
   return [patched(false), wanted].some((each) => isDeepStrictEqual(readToml(each), before))
     ? text
@@ -62,7 +62,7 @@ export function withSettings(
   config: Table,
   settings: ContainerdSettings,
   release: string | undefined,
-  isThorough: boolean,
+  withOptionalEdits: boolean,
 ): Table {
   const { sandboxImage, cgroupDriver, plugins = [], registries = [] } = settings;
   const isSplit = readConfigVersion(config, release) >= 3;
@@ -87,7 +87,7 @@ export function withSettings(
   return runtimeEdits(result, release, {
     isSystemd,
     explicit: pluginEdits.reduce(edited, {}),
-    isThorough,
+    withOptionalEdits,
   }).reduce(edited, result);
 }
 

@@ -147,8 +147,8 @@ async function checkInEffect(
 function check(config: Table, settings: ContainerdSettings, release: string | undefined): void {
   if (readConfigVersion(config, release) < 2) throw new Error('version must be 2 or later');
   if (isAtLeast(release, 2, 0) === false) checkPluginNames(config);
-  const differenceTo = (isThorough: boolean) =>
-    firstDifference(config, withSettings(config, settings, release, isThorough));
+  const differenceTo = (withOptionalEdits: boolean) =>
+    firstDifference(config, withSettings(config, settings, release, withOptionalEdits));
   const difference = differenceTo(true) && differenceTo(false);
   if (difference !== undefined) {
     throw new Error(`${difference.join('.')} would not have the value that the pool needs`);

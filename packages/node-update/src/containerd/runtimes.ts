@@ -39,8 +39,8 @@ export interface RuntimeNeeds {
   readonly isSystemd: boolean | undefined;
   /** What the pool's `plugins` set. It takes precedence over the cgroup driver. */
   readonly explicit: Table;
-  /** Also makes the edits without which pods do start. They are no reason to restart containerd. */
-  readonly isThorough: boolean;
+  /** Pods start without the optional edits, so those are no reason to restart containerd. */
+  readonly withOptionalEdits: boolean;
 }
 
 /**
@@ -52,10 +52,11 @@ export function runtimeEdits(
   release: string | undefined,
   needs: RuntimeNeeds,
 ): readonly Edit[] {
-  const { isSystemd, explicit, isThorough } = needs;
+  const { isSystemd, explicit, withOptionalEdits } = needs;
   const runtimes = readRuntimes(config, release);
   const { place, defaultName, tables } = runtimes;
-  const isUsed = (name: string): boolean => isThorough || name === defaultName || name === 'runc';
+  const isUsed = (name: string): boolean =>
+    withOptionalEdits || name === defaultName || name === 'runc';
   const names = new Set([
     ...Object.keys(tables),
     ...(defaultName === 'runc' && !runtimes.hasBuiltInRunc ? ['runc'] : []),
@@ -71,7 +72,7 @@ export function runtimeEdits(
     const isDriverRight =
       isSystemd === undefined || (valueAt(config, driver) ?? false) === isSystemd;
     return [
-      ...(isThorough || !type
+      ...(withOptionalEdits || !type
         ? [[[...path, 'runtime_type'], () => type || runcType] as const]
         : []),
       ...(isDriverRight || valueAt(explicit, driver) !== undefined
