@@ -14,7 +14,6 @@ export type RefusalCause =
   /** The disruption controller has failed to compute its status. */
   | 'sync-failed';
 
-/** An eviction that a budget refuses. */
 interface RefusedEviction {
   readonly pod: Pod;
   readonly isPodUnready: boolean;

@@ -163,8 +163,9 @@ interface DrainObservation {
 
 function observeDrain(context: DeadlockContext): DrainObservation {
   const { index, nodeName, budget } = context;
-  // If no drain is running, the empty start time keeps the note of an earlier drain from matching.
-  const since = index.facts.drainSince?.(nodeName) ?? '';
+  const since = index.facts.drainSince?.(nodeName);
+  if (since === undefined) return { wasDeadlocked: false, isUnderWay: false };
+
   const note = drainNoteOf(nodeOf(context), since);
   return {
     wasDeadlocked: note.deadlocks?.includes(budgetName(budget)) === true,

@@ -22,7 +22,6 @@ interface JobId {
   readonly name: string;
 }
 
-/** A running pod of a job. */
 interface JobPod {
   readonly pod: Pod;
   readonly nodeName: string;

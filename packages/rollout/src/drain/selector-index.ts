@@ -13,7 +13,6 @@ type Requirement = readonly string[];
 /** Every pod has this tag. It stands in for a selector that requires no label. */
 const anyPod = '';
 
-/** Lists the tags of a pod with these labels. */
 export function listTags(labels: Labels): ReadonlySet<string> {
   const tags = new Set([anyPod]);
   for (const [key, value] of Object.entries(labels)) tags.add(key).add(`${key}=${value}`);

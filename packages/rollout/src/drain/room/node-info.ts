@@ -13,7 +13,7 @@ import {
   wildcardHostIP,
 } from './requirements.js';
 
-/** A node before any drain has begun. The name is that of kube-scheduler's type. */
+/** A node before any drain has begun. */
 export interface NodeInfo {
   readonly name: string;
   readonly object: Node;
