@@ -18,6 +18,8 @@ import {
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type FieldError, runRules } from './rule.js';
 import {
+  formatParts,
+  joinParts,
   nodeVersionRules,
   noNodeDowngrade,
   noNodeMinorSkip,
@@ -215,14 +217,10 @@ function groupByRoleAndVersion(nodes: readonly Node[]): readonly (readonly [Node
   return [...groups].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, group]) => group);
 }
 
-/** Separates the cause from the remedy in the messages of `nodeVersionRules`. */
-const helpSeparator = '; ';
-
 function toRefusals(groups: readonly RefusedGroup[]): Refusals['refusals'] {
   const entries = groups.flatMap(({ error, nodes }) => {
     const code = error.rule === notAheadOfApiServer.id ? 'API_SERVER_BEHIND' : 'VERSION_REFUSED';
-    const [cause = '', help = ''] = error.detail.split(helpSeparator);
-    const refusal = { code, cause, help } as const;
+    const refusal = { code, ...formatParts(error) } as const;
     return nodes.map((node) => [nameOf(node), refusal] as const);
   });
   return Object.fromEntries(entries);
@@ -235,9 +233,8 @@ function toVersionErrors(groups: readonly RefusedGroup[]): readonly FieldError[]
     const group = groups.find(({ error }) => error.rule === rule.id);
     if (group === undefined) continue;
 
-    const nodesAndSeparator = ` on ${describeNodes(group.nodes)}${helpSeparator}`;
-    // A function keeps `replace` from interpreting a `$` in the names.
-    const detail = group.error.detail.replace(helpSeparator, () => nodesAndSeparator);
+    const { cause, help } = formatParts(group.error);
+    const detail = joinParts({ cause: `${cause} on ${describeNodes(group.nodes)}`, help });
     errors.push({ ...group.error, detail });
   }
   return errors;

@@ -1,8 +1,15 @@
-// Rules that decide whether a node may get the Kubernetes version of its InPlacePool. Each message
-// has the cause, a semicolon and the remedy, because `reviewInPlacePool` splits it there.
+// Rules that decide whether a node may get the Kubernetes version of its InPlacePool.
 import { orderVersions, parseVersion } from '@gardener-inplace/api';
 import { minorSkipResult } from '@gardener-inplace/api/internal';
-import { type Block, fieldPath, forbidden, type Params, type Rule } from '../../rule.js';
+import {
+  type Block,
+  type FieldError,
+  fieldPath,
+  forbidden,
+  formatMessage,
+  type Params,
+  type Rule,
+} from '../../rule.js';
 
 /** The versions that matter for one node. Suffixes of vendors, such as `+k3s1`, never count. */
 export interface NodeVersions {
@@ -13,6 +20,52 @@ export interface NodeVersions {
   readonly isControlPlane: boolean;
   /** The version of the oldest API server, or undefined if it is unknown. */
   readonly server: string | undefined;
+}
+
+interface MessageParts {
+  readonly cause: string;
+  readonly help: string;
+}
+
+/** Keyed like the `messages` of a rule. */
+const templates: Readonly<Record<string, MessageParts>> = {
+  'V-POOL-09': {
+    cause: 'the node reports no readable kubelet version',
+    help: "check the node's kubelet",
+  },
+  'V-POOL-10': {
+    cause: '{version} would downgrade the kubelet from {kubelet}',
+    help: 'raise the version, or take the node out of the pool',
+  },
+  'V-POOL-11': {
+    cause: '{version} would skip a minor version from {kubelet}',
+    help: 'update to {next} first',
+  },
+  'V-POOL-12/unknown': {
+    cause: 'the version of the oldest API server is unknown',
+    help: 'check that /version can be read, and that every control plane node reports its version',
+  },
+  'V-POOL-12/behind': {
+    cause: '{version} is too new for a control plane that still runs {server}',
+    help: 'update the control plane to {needed} first',
+  },
+};
+
+export const joinParts = ({ cause, help }: MessageParts): string => `${cause}; ${help}`;
+
+/** Words an error of `nodeVersionRules` in the two parts that its `detail` joins. */
+export function formatParts({ rule, params }: FieldError): MessageParts {
+  const causes = messagesOf(rule, ({ cause }) => cause);
+  const helps = messagesOf(rule, ({ help }) => help);
+  return {
+    cause: formatMessage(rule, params, '', causes),
+    help: formatMessage(rule, params, '', helps),
+  };
+}
+
+function messagesOf(id: string, format = joinParts): Readonly<Record<string, string>> {
+  const entries = Object.entries(templates).filter(([key]) => key.startsWith(id));
+  return Object.fromEntries(entries.map(([key, parts]) => [key, format(parts)]));
 }
 
 const kubernetesVersionPath = fieldPath('spec', 'kubernetesVersion');
@@ -44,9 +97,7 @@ const readableKubeletVersion: Rule<NodeVersions> = {
   condition: 'The node is refused with VERSION_REFUSED.',
   source: 'this project',
   decisive: true,
-  messages: {
-    'V-POOL-09': "the node reports no readable kubelet version; check the node's kubelet",
-  },
+  messages: messagesOf('V-POOL-09'),
   check: (node) => (node.kubelet === undefined ? refuse(node) : []),
 };
 
@@ -57,10 +108,7 @@ export const noNodeDowngrade: Rule<NodeVersions> = {
   condition: 'The node is refused with VERSION_REFUSED, and the webhook denies the version.',
   source: 'GEP-0031',
   decisive: true,
-  messages: {
-    'V-POOL-10':
-      '{version} would downgrade the kubelet from {kubelet}; raise the version, or take the node out of the pool',
-  },
+  messages: messagesOf('V-POOL-10'),
   check: (node) => (mayBeLater(node.kubelet ?? '', node.version) ? refuse(node) : []),
 };
 
@@ -71,9 +119,7 @@ export const noNodeMinorSkip: Rule<NodeVersions> = {
   condition: 'The node is refused with VERSION_REFUSED, and the webhook denies the version.',
   source: 'GEP-0031',
   decisive: true,
-  messages: {
-    'V-POOL-11': '{version} would skip a minor version from {kubelet}; update to {next} first',
-  },
+  messages: messagesOf('V-POOL-11'),
   check(node) {
     const skipsMinor = minorSkipResult(node.kubelet ?? '', node.version);
     return skipsMinor.ok && !skipsMinor.value
@@ -92,12 +138,7 @@ export const notAheadOfApiServer: Rule<NodeVersions> = {
     "A worker does not get ahead of the oldest API server's minor version, and a control plane node by at most one.",
   condition: 'The node waits with API_SERVER_BEHIND, also if that version is unknown.',
   source: skewPolicySource,
-  messages: {
-    'V-POOL-12/unknown':
-      'the version of the oldest API server is unknown; check that /version can be read, and that every control plane node reports its version',
-    'V-POOL-12/behind':
-      '{version} is too new for a control plane that still runs {server}; update the control plane to {needed} first',
-  },
+  messages: messagesOf('V-POOL-12'),
   check(node) {
     // A control plane node updates its own API server too, so it may be one minor ahead.
     const allowedLead = node.isControlPlane ? 1 : 0;
