@@ -139,7 +139,9 @@ function findRoute(pools: PathPools, releases: Releases, context: PathContext): 
   if (gap) return { kind: 'gap', ...gap };
 
   // The search is quadratic in the number of versions, and only these can be on the way.
-  const versions = releases.ladder.filter(({ version }) => isHigherVersion(version, current));
+  const versions = releases.updateTargets.filter(({ version }) =>
+    isHigherVersion(version, current),
+  );
   const narrowed = { ...context, catalog: { ...context.catalog, versions } };
   const waypoints = findAllowedWaypoints(withoutShoot(pools, releases), narrowed);
   if (waypoints === undefined) return { kind: 'other' };

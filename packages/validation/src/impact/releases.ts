@@ -14,7 +14,7 @@ export interface Releases {
   /** The newest version that is neither expired nor a preview. */
   readonly newest: string | undefined;
   /** The versions up to that one which fit the machines and can be updated to, lowest first. */
-  readonly ladder: readonly ImageVersion[];
+  readonly updateTargets: readonly ImageVersion[];
 }
 
 export function listReleases(pool: Pool, profile: IndexedProfile, time: number): Releases {
@@ -29,13 +29,13 @@ export function listReleases(pool: Pool, profile: IndexedProfile, time: number):
     .sort((a, b) => (isHigherVersion(a.version, b.version) ? 1 : -1));
   const unexpired = released.filter((offer) => classifyVersion(offer, time) !== 'expired');
   const newest = pickNewest(unexpired, canRun);
-  const ladder = released
+  const updateTargets = released
     .slice(0, newest ? released.indexOf(newest) + 1 : 0)
     .filter((offer) => canRun(offer) && offer.inPlace?.minimum !== undefined);
 
   return {
     newest: newest?.version,
-    ladder,
+    updateTargets,
     refusedVersions,
   };
 }
@@ -61,16 +61,16 @@ function pickNewest(
  * which is out of reach too would not tell the operator what to mend.
  */
 export function findGap(
-  { ladder, newest }: Releases,
+  { updateTargets, newest }: Releases,
   current: string,
 ): { readonly from: string; readonly to: string } | undefined {
   if (newest === undefined || !isHigherVersion(newest, current)) return undefined;
 
   let from = current;
-  for (const offer of ladder) {
+  for (const offer of updateTargets) {
     if (isHigherVersion(offer.version, from) && isReachableFrom(offer, from)) from = offer.version;
   }
   if (from === newest) return undefined;
-  const next = ladder.find(({ version }) => isHigherVersion(version, from));
+  const next = updateTargets.find(({ version }) => isHigherVersion(version, from));
   return { from, to: next?.version ?? newest };
 }

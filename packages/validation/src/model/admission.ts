@@ -40,7 +40,6 @@ export interface AdmissionRequest {
   readonly cloudProfile: unknown;
 }
 
-/** The context for all admission rules. */
 export interface AdmissionContext extends ImageRulesContext, Omit<Offers, 'findImage'> {
   /** Undefined when the Shoot is created. */
   readonly old: ShootView | undefined;

@@ -69,7 +69,6 @@ interface ImageEntry extends CatalogImage {
   readonly updateStrategy: string | undefined;
 }
 
-/** A Kubernetes version on offer. */
 export interface KubernetesOffer extends Expirable {
   readonly version: string;
 }

@@ -39,7 +39,7 @@ export interface NamespacedProfileState extends ProfileState {
   /** Versions of the parent that are given another expiration date here. */
   readonly overrides: readonly OverriddenVersion[];
   /** Image versions that this profile defined first, and that its parent has added since. */
-  readonly overtaken: readonly (OverriddenVersion & { readonly before: ImageVersion })[];
+  readonly definedBeforeParent: readonly (OverriddenVersion & { readonly before: ImageVersion })[];
 }
 
 /** The Kubernetes versions of a NamespacedCloudProfile. */
@@ -142,7 +142,7 @@ export function namespacedProfileState(
     isUpdate,
     kubernetes: listKubernetesOverrides(kubernetes, { parent, old, oldMerged }),
     overrides: versionsAlsoInParent.filter((each) => !wasDefinedBeforeParent(each)),
-    overtaken: versionsAlsoInParent.filter(wasDefinedBeforeParent),
+    definedBeforeParent: versionsAlsoInParent.filter(wasDefinedBeforeParent),
     defects,
     contradictions,
   };

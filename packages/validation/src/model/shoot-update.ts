@@ -93,7 +93,6 @@ export interface VersionChange {
   readonly isStepwise: boolean;
 }
 
-/** The change of the control plane's version. */
 export const controlPlaneChange = (
   { old, shoot }: ShootUpdate,
   path: FieldPath,

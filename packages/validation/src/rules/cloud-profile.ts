@@ -218,7 +218,7 @@ const overrideExpiration: Rule<NamespacedProfileState> = {
     'V-NCP-02/past': '{expirationDate} is in the past; choose a later time',
   },
   check: (state) =>
-    [...state.overrides, ...state.overtaken].flatMap((each) =>
+    [...state.overrides, ...state.definedBeforeParent].flatMap((each) =>
       checkExpiry(each, state, { image: each.version.image }),
     ),
 };
@@ -227,7 +227,7 @@ const overrideExpiration: Rule<NamespacedProfileState> = {
  * A version that a project added before its parent did may stay unchanged, because pools already
  * use it.
  */
-const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
+const earlierDefinitionUnchanged: Rule<NamespacedProfileState> = {
   id: 'V-NCP-04',
   sentence:
     'A version made here before the parent got it stays as it is, except for its expiration date and life cycle.',
@@ -239,8 +239,8 @@ const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
     'V-NCP-04':
       'the parent now has version {version} of image {image}: only its expiration date or lifecycle may change',
   },
-  check: ({ overtaken }) =>
-    overtaken
+  check: ({ definedBeforeParent }) =>
+    definedBeforeParent
       .filter(
         ({ version, before }) =>
           !semanticallyEqual(withoutLifeCycle(before), withoutLifeCycle(version)),
@@ -287,7 +287,6 @@ const versionListRules = [
   knownFlavors,
 ];
 
-/** The rules for a CloudProfile. */
 export const cloudProfileRules: readonly Block<ProfileState & VersionLists>[] = [
   [readable, oneVocabulary],
   [readableVersion, readableMinimum, minimumWithinReach, staysAvailable],
@@ -306,7 +305,7 @@ export const namespacedCloudProfileRules: readonly Block<
     kubernetesOverrides,
     overrideOnlyExpiration,
     overrideExpiration,
-    overtakenVersionUnchanged,
+    earlierDefinitionUnchanged,
     readableVersion,
     readableMinimum,
     minimumWithinReach,

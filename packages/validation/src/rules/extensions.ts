@@ -241,7 +241,6 @@ export const workerRules: readonly Block<ExtensionState>[] = [
   [workerFields],
 ];
 
-/** The rules for an OperatingSystemConfig. */
 export const operatingSystemConfigRules: readonly Block<ExtensionState>[] = [
   [readable],
   [unchangedInDeletion, immutableOperatingSystemConfigFields],

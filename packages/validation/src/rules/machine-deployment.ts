@@ -245,7 +245,6 @@ const boundsMakeSense: Rule<MachineDeploymentState> = {
   },
 };
 
-/** The rules for a MachineDeployment. */
 export const machineDeploymentRules: readonly Block<MachineDeploymentState>[] = [
   [readable],
   [
