@@ -29,19 +29,19 @@ export async function choosePolicy(
   requested: PoolPolicy,
 ): Promise<ChosenPolicy> {
   const lease = await readConductorLease(cluster, pool);
-  const record = readConductorRecord(lease);
-  // This is also true if there is no record. There is then no stored policy to warn of or refuse.
-  const hasNoRecordedEnd = record.ok && record.value?.endedAt === undefined;
+  const result = readConductorRecord(lease);
+  const record = result.ok ? result.value : undefined;
+  const isRunning = record !== undefined && record.endedAt === undefined;
 
   if (call.flags.policy !== undefined) {
-    if (hasNoRecordedEnd) warnOfDroppedChecksAndHooks(call, record.value?.policy ?? {}, requested);
+    if (isRunning) warnOfDroppedChecksAndHooks(call, record.policy ?? {}, requested);
     return { policy: requested };
   }
 
-  if (hasNoRecordedEnd && record.value?.policyError !== undefined) {
+  if (isRunning && record.policyError !== undefined) {
     throw new Problem('POLICY_INVALID', {
       where: `pool ${pool}`,
-      detail: `the policy of the running rollout cannot be read: ${record.value.policyError}`,
+      detail: `the policy of the running rollout cannot be read: ${record.policyError}`,
       help: 'upgrade kubectl-inplace, or replace the policy with --policy',
     });
   }
@@ -57,8 +57,7 @@ export async function choosePolicy(
   }
   warnOfUnknownChecksAndHooks(call, policy);
 
-  const hasEnded = record.ok && !hasNoRecordedEnd;
-  return { policy, lastPolicy: hasEnded ? record.value?.policy : undefined };
+  return { policy, lastPolicy: isRunning ? undefined : record?.policy };
 }
 
 /** Refuses a zone such as BST, which a stored policy may have. The window would never open. */
