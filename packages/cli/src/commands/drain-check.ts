@@ -15,11 +15,15 @@ import { withoutSameNamedPools } from '../pools/find-pool.js';
 import { loadObjects, noteMissingVolumes } from '../pools/load-pools.js';
 import { Problem } from '../problem/problem.js';
 
-/**
- * The values of `--fail-on`, from the most serious effect to the mildest. No pod has the effect
- * `none`, so with that value the check never fails.
- */
-const failOnLevels = ['none', 'blocks', 'disrupts', 'delays'];
+type Effects = readonly DrainRisk['effect'][];
+
+/** The effects that fail the check, for each value of `--fail-on`. */
+const effectsByFailOn = new Map<string, Effects>([
+  ['none', []],
+  ['blocks', ['blocks']],
+  ['disrupts', ['blocks', 'disrupts']],
+  ['delays', ['blocks', 'disrupts', 'delays']],
+]);
 
 interface DrainCheck {
   readonly targets: readonly DrainTarget[];
@@ -31,7 +35,7 @@ interface DrainCheck {
 
 export async function execute(call: Call): Promise<number> {
   requireOutputFormat(call);
-  const failOn = parseFailOn(call);
+  const failingEffects = parseFailOn(call);
   checkKubernetesVersion(call);
   const policy = await readPolicy(call);
   const loaded = withoutSameNamedPools(
@@ -60,15 +64,15 @@ export async function execute(call: Call): Promise<number> {
     names: affectedNodes.map((node) => `node/${node}`),
   });
 
-  const failingEffects = failOnLevels.slice(0, failOnLevels.indexOf(failOn) + 1);
   return risks.some(({ effect }) => failingEffects.includes(effect)) ? 1 : 0;
 }
 
-function parseFailOn({ flags: { 'fail-on': failOn = 'blocks' } }: Call): string {
-  if (failOnLevels.includes(failOn)) return failOn;
+function parseFailOn({ flags: { 'fail-on': failOn = 'blocks' } }: Call): Effects {
+  const effects = effectsByFailOn.get(failOn);
+  if (effects !== undefined) return effects;
   throw usageProblem(
     `${JSON.stringify(failOn)} is not a valid value for --fail-on`,
-    `one of ${failOnLevels.join(', ')}`,
+    `one of ${[...effectsByFailOn.keys()].join(', ')}`,
   );
 }
 
