@@ -38,8 +38,7 @@ import { EndOfRoll } from '../steering/end-of-roll.js';
 
 const onlyHeldNodesLeftExitCode = 3;
 
-/** What the command line asks for. */
-interface Rollout {
+interface RollSettings {
   readonly pool: string;
   readonly policy: PoolPolicy;
   /** The policy of the last rollout, if that is complete and no `--policy` takes its place. */
@@ -51,7 +50,7 @@ interface Rollout {
 
 export function execute(call: Call): Promise<number> {
   return withProbes(call, async (probes) => {
-    const rollout = await readRollout(call, probes);
+    const settings = await readSettings(call, probes);
 
     let wasServerReached = false;
     const onRequest = (facts: RequestFacts): void => {
@@ -62,19 +61,19 @@ export function execute(call: Call): Promise<number> {
     // A user should see a wrong address or login at once. But with `--follow`, a Deployment may
     // start while the API server is down.
     const mayWaitForServer = (): boolean => {
-      if (rollout.dryRun !== 'none') return false;
+      if (settings.dryRun !== 'none') return false;
       return wasServerReached || call.flags.follow === true;
     };
 
     return withCluster(
       call,
-      (cluster) => prepareAndRoll(call, cluster, rollout, mayWaitForServer),
+      (cluster) => prepareAndRoll(call, cluster, settings, mayWaitForServer),
       onRequest,
     );
   });
 }
 
-async function readRollout(call: Call, probes: Probes): Promise<Rollout> {
+async function readSettings(call: Call, probes: Probes): Promise<RollSettings> {
   const pool = requirePoolName(call);
   const dryRun = parseDryRunMode(call);
   const end = new EndOfRoll({
@@ -112,12 +111,12 @@ function parseWait({ flags: { wait = '0s' } }: Call): number {
 async function prepareAndRoll(
   call: Call,
   cluster: Cluster,
-  rollout: Rollout,
+  settings: RollSettings,
   mayWaitForServer: () => boolean,
 ): Promise<number> {
-  const { pool, dryRun } = rollout;
+  const { pool, dryRun } = settings;
   // The advice for an error depends on the policy that applies at that moment.
-  let { policy } = rollout;
+  let { policy } = settings;
   const restart = { mayWait: mayWaitForServer, onFailure: createRetryWarner(call) };
   const despiteRestart = <T>(check: () => Promise<T>): Promise<T> =>
     outlastRestart(check, cluster, pool, policy, restart);
@@ -134,7 +133,7 @@ async function prepareAndRoll(
     if (dryRun !== 'client') await despiteRestart(() => requireRights(cluster, pool, policy));
     if (dryRun !== 'none') policy = withoutCalls(call, policy);
 
-    return await roll(call, cluster, { ...rollout, policy, lastPolicy: chosen.lastPolicy });
+    return await roll(call, cluster, { ...settings, policy, lastPolicy: chosen.lastPolicy });
   } catch (error) {
     return throwWithAdvice(call, error, cluster, pool, policy);
   }
@@ -151,8 +150,8 @@ function createRetryWarner({ stderr }: Call): (error: unknown) => void {
 }
 
 /** Runs the conductor until the rollout ends or the user interrupts it. */
-async function roll(call: Call, cluster: Cluster, rollout: Rollout): Promise<number> {
-  const { pool, policy, lastPolicy = {}, dryRun, end, probes } = rollout;
+async function roll(call: Call, cluster: Cluster, settings: RollSettings): Promise<number> {
+  const { pool, policy, lastPolicy = {}, dryRun, end, probes } = settings;
   const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, pool, policy);
   let objectsAtStart: ObjectsOf | undefined;
   let isRolling = false;
@@ -183,7 +182,7 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout): Promise<num
       reporter.warnAbout(plan);
 
       if (dryRun !== 'none') return;
-      if (!call.flags.yes) await confirmRollout(call, rollout, plan, objectsOf);
+      if (!call.flags.yes) await confirmRollout(call, settings, plan, objectsOf);
       isRolling = true;
     },
     onPlan(plan, objectsOf) {
@@ -256,7 +255,7 @@ async function requireRollable(
 /** Shows what the drains would do to pods and asks the user, unless `roll` ends with this plan. */
 async function confirmRollout(
   call: Call,
-  { pool, policy, end }: Rollout,
+  { pool, policy, end }: RollSettings,
   plan: ConductorPlan,
   objectsOf: ObjectsOf,
 ): Promise<void> {

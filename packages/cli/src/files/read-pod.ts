@@ -8,7 +8,6 @@ import { stringAt } from '../validation/identity.js';
 import type { FileObject } from './file-object.js';
 import { readWantedObjects } from './read-objects.js';
 
-/** The spec of a pod, and the field that holds it. */
 interface PodSpecField {
   readonly field: string;
   readonly spec: unknown;

@@ -48,7 +48,6 @@ export function overview(commands: readonly Command[], output: Output): string {
   ]);
 }
 
-/** Renders the help of one command. */
 export function commandHelp(command: Command, output: Output): string {
   const width = helpWidth(output);
   const { about = [] } = command;

@@ -39,7 +39,7 @@ interface NodeDetails {
  * @param limit the most entries of any list, so that large pools stay readable
  */
 export function describePool(pool: ReportedPool, limit: number): Lines {
-  const { report, advice, remarks = [] } = pool;
+  const { report, advice, validationWarnings = [] } = pool;
   const { nodes } = report;
   // The writer remembers what it has written, so the order of its calls matters.
   const writer = new ReasonWriter();
@@ -49,7 +49,7 @@ export function describePool(pool: ReportedPool, limit: number): Lines {
   const versions = versionPhrases((component) => poolVersionText(pool, component));
   const warnings = [
     ...joinSimilarWarnings(report.warnings, limit).map(formatWarning),
-    ...remarks.map((remark) => `warning: ${remark}`),
+    ...validationWarnings.map((warning) => `warning: ${warning}`),
   ];
 
   return [
@@ -74,7 +74,6 @@ export function describePool(pool: ReportedPool, limit: number): Lines {
   ];
 }
 
-/** Explains a node. */
 export function describeNode({ pool, report }: NodeInPool, details: NodeDetails): Lines {
   const { phase, blocker, waitsFor, findings, notes } = report;
   const name = nodeNameOf(report);

@@ -76,9 +76,8 @@ type ReportWithBudget = ReportedPool['report'] & Pick<PoolReport, 'budget'>;
  *
  * @example 'limit: 2; unavailable: 2 (1 selected, 1 failed, 0 down)'
  */
-export function limitLines(report: ReportWithBudget, limit: number | string): string[] {
-  const limitText = limit === '' ? 'none' : limit;
-  const line = `limit: ${limitText}; unavailable: ${describeUnavailable(report)}`;
+export function limitLines(report: ReportWithBudget, limit: ReportedPool['limit']): string[] {
+  const line = `limit: ${limit ?? 'none'}; unavailable: ${describeUnavailable(report)}`;
 
   const leader = activeLeaderOf(report);
   return leader === undefined ? [line] : [`led by ${leader}`, line];

@@ -8,7 +8,6 @@ import { namespaceWarnings } from '../pools/workload-namespaces.js';
 import { addAdviceToReport, type Advice } from './advice.js';
 import { findFailure } from './failure.js';
 
-/** Builds the report of each loaded pool. */
 export const reportPools = (
   call: Pick<Call, 'flags' | 'now'>,
   loaded: LoadedPools,

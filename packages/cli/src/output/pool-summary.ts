@@ -38,12 +38,12 @@ function progressLines(pools: readonly ReportedPool[]): readonly string[] {
   const titleWidth = Math.max(...pools.map((pool) => titleOf(pool).length));
 
   return pools.flatMap((pool) => {
-    const { total, away } = pool;
+    const { total, unavailable } = pool;
     const { updated, failed } = pool.report;
     const title = titleOf(pool).padEnd(titleWidth);
     const state = summarizeState(pool).padEnd(stateWidth);
     const bar = progressBar(updated, total, barWidth);
-    const line = `${title}  ${state} ${bar} ${updated}/${total} updated, ${failed} failed, ${away} unavailable`;
+    const line = `${title}  ${state} ${bar} ${updated}/${total} updated, ${failed} failed, ${unavailable} unavailable`;
 
     const versions = formatPoolVersions(pool);
     return versions === '' ? [line] : [line, `  ${versions}`];

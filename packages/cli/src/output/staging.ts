@@ -1,4 +1,4 @@
-// Describes staging, in which a node downloads what its update needs before it is drained.
+// Formats the lines about the staging of a node or a pool.
 import { groupBy, listed } from '@gardener-inplace/api/internal';
 import type { NodeReport } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';

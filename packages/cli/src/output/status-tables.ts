@@ -128,8 +128,8 @@ function poolTable(pools: ReportedPools, { isWide }: Layout): Table {
     { title: 'NODES', cell: ({ total }) => total },
     { title: 'UPDATED', cell: ({ report }) => report.updated },
     { title: 'FAILED', cell: ({ report }) => report.failed },
-    { title: 'UNAVAILABLE', cell: ({ away }) => away },
-    { title: 'LIMIT', cell: ({ limit }) => limit },
+    { title: 'UNAVAILABLE', cell: ({ unavailable }) => unavailable },
+    { title: 'LIMIT', cell: ({ limit }) => limit ?? '' },
     { title: 'STATE', cell: summarizeState },
     {
       title: 'KUBELET',

@@ -1,5 +1,4 @@
-// Prints the way back, which moves a failing application to the old nodes. Each command has its own
-// line, which is never wrapped or shortened.
+// Prints the way back. Each command has its own line, which is never wrapped or shortened.
 import type { PoolStatus } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import type { Commands } from './advised-commands.js';
@@ -9,7 +8,6 @@ import { grouped } from './summarize.js';
 type Lines = readonly string[];
 type WayBack = NonNullable<PoolStatus['wayBack']>;
 
-/** Formats the way back of a reported pool. */
 export const wayBackBlocks = ({ pool, report, advice }: ReportedPool): readonly Lines[] =>
   formatWayBack(pool, report.poolStatus, advice.commands);
 

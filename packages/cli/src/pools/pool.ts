@@ -65,7 +65,6 @@ export interface Pool {
 /** A policy, with what a node's Machine adds to it, if the node has one. */
 export type DrainPolicy = ReturnType<typeof drainPolicyForMachine>;
 
-/** A node as a member of one pool. */
 export interface PoolMember {
   readonly name: string;
   readonly pool: Pool;
@@ -123,16 +122,14 @@ export interface PoolFigures {
   moreData?(node?: string): object;
   /** How many nodes the pool has. */
   readonly total: number;
-  /** How many of the pool's nodes are unavailable. */
-  readonly away: number;
-  /** How many nodes may be unavailable at once. Empty if there is no limit. */
-  readonly limit: number | string;
+  readonly unavailable: number;
+  /** How many nodes may be unavailable at once. Undefined if there is no limit. */
+  readonly limit: number | string | undefined;
   /** The lines of `explain` about the limit. */
   readonly limitLines: readonly string[];
   /** Set only for a pool that names its own target. Its update need not change any version. */
   readonly target?: string;
-  /** The warnings from the validation of the pool. */
-  readonly remarks?: readonly string[];
+  readonly validationWarnings?: readonly string[];
   /** Why the report may be out of date or incomplete. */
   readonly doubt?: Doubt | undefined;
   /** Set if the program that the pool waits for is known not to be running. */

@@ -35,8 +35,7 @@ import { isInTheWay } from './findings.js';
 
 type Profile = CloudProfile | NamespacedCloudProfile;
 
-/** Which profile of the garden is meant. */
-interface Target {
+interface ProfileAddress {
   readonly resource: Resource;
   readonly name: string;
   /** Undefined for a CloudProfile, whose Shoots are in all namespaces. */
@@ -60,7 +59,7 @@ export function assessProfileInGarden(
 ): Promise<ProfileAnswer> {
   const manifest = readNamedProfile(file);
   return withAnyCluster(call, async (cluster) => {
-    const dryRun = await dryRunProfile(call, cluster, targetOf(cluster, file), manifest);
+    const dryRun = await dryRunProfile(call, cluster, addressOf(cluster, file), manifest);
     return assessDryRun(call, cluster, { file, dryRun }, options);
   });
 }
@@ -76,7 +75,7 @@ export function assessUnlessCopy(
 ): Promise<ProfileAnswer | undefined> {
   const manifest = readNamedProfile(file);
   return withAnyCluster(call, async (cluster) => {
-    const dryRun = await dryRunProfile(call, cluster, targetOf(cluster, file), manifest);
+    const dryRun = await dryRunProfile(call, cluster, addressOf(cluster, file), manifest);
     if (sameContent(dryRun.profile.spec, dryRun.old?.spec)) return undefined;
     try {
       return await assessDryRun(call, cluster, { file, dryRun }, options);
@@ -92,7 +91,7 @@ export function assessUnlessCopy(
   });
 }
 
-function targetOf(cluster: Cluster, file: FileObject): Target {
+function addressOf(cluster: Cluster, file: FileObject): ProfileAddress {
   const { name, namespace } = identityOf(file.value);
   if (!isNamespaced(file)) return { resource: resources.cloudProfiles, name, namespace: undefined };
   const resource = resources.namespacedCloudProfiles;
@@ -105,18 +104,18 @@ async function assessDryRun(
   { file, dryRun }: { readonly file: FileObject; readonly dryRun: DryRun },
   options: JudgeShootOptions,
 ): Promise<ProfileAnswer> {
-  const target = targetOf(cluster, file);
+  const address = addressOf(cluster, file);
   const parent = isNamespaced(file) ? await fetchParent(cluster, file) : undefined;
   const { old, profile } = dryRun;
 
   const change = { file, old, profile, parent };
-  const users = old && (await listUsers(call, cluster, target));
+  const users = old && (await listUsers(call, cluster, address));
   const own = users
     ? await assessProfile(call, { ...change, ...users }, options)
     : validateCreation(change, options);
   return {
     ...own,
-    namespace: target.namespace,
+    namespace: address.namespace,
     source: 'garden',
     ...chooseVerdict(file, dryRun, own),
   };
@@ -169,16 +168,16 @@ function chooseVerdict(
 async function dryRunProfile(
   call: Call,
   cluster: Cluster,
-  target: Target,
+  address: ProfileAddress,
   given: Profile,
 ): Promise<DryRun> {
   // kustomize gives a CloudProfile a namespace too, which kubectl drops.
   const { namespace: _given, ...metadata } = given.metadata ?? {};
-  const { namespace, resource } = target;
+  const { namespace, resource } = address;
   const manifest = { ...given, metadata: { ...metadata, ...(namespace && { namespace }) } };
 
   for (let attempt = 1; ; attempt += 1) {
-    const old = await fetchProfile(cluster, target);
+    const old = await fetchProfile(cluster, address);
     const applied = old === undefined ? manifest : applyManifest<Profile>(old, manifest);
     if (applied === undefined && attempt === 1) {
       writeLine(call.stderr, notMergedNote(resource.kind));
@@ -190,7 +189,7 @@ async function dryRunProfile(
     } catch (error) {
       if (!isKubeError(error)) throw error;
       if (error.code === 409 && attempt < dryRunAttempts) continue;
-      if (error.code === 404) throw notInGarden(target, error.message);
+      if (error.code === 404) throw notInGarden(address, error.message);
 
       const errors = parseRefusal(error, resource.kind);
       if (errors === undefined && error.code !== 403) throw error;
@@ -230,7 +229,7 @@ async function sendDryRun(
 /** Returns undefined if the profile does not exist. */
 async function fetchProfile(
   { control, options }: Cluster,
-  { resource, namespace, name }: Target,
+  { resource, namespace, name }: ProfileAddress,
 ): Promise<Profile | undefined> {
   try {
     return requireReadable(
@@ -257,8 +256,8 @@ function requireReadable({ kind }: Resource, profile: Profile): Profile {
 
 async function fetchParent(cluster: Cluster, file: FileObject): Promise<Profile> {
   const { name } = parentReference(file.value);
-  const target = { resource: resources.cloudProfiles, name, namespace: undefined };
-  const parent = name === '' ? undefined : await fetchProfile(cluster, target);
+  const address = { resource: resources.cloudProfiles, name, namespace: undefined };
+  const parent = name === '' ? undefined : await fetchProfile(cluster, address);
   if (parent !== undefined) return parent;
   throw new Problem('PROFILE_UNKNOWN', {
     where: file.where('spec.parent'),
@@ -271,7 +270,7 @@ async function fetchParent(cluster: Cluster, file: FileObject): Promise<Profile>
 function listUsers(
   { stderr }: Call,
   cluster: Cluster,
-  { namespace }: Target,
+  { namespace }: ProfileAddress,
 ): Promise<Pick<Landscape, 'namespacedProfiles' | 'shoots'>> {
   return withLister(cluster, stderr, async (list) => {
     // The items of a list have no kind.
@@ -288,7 +287,7 @@ function listUsers(
   });
 }
 
-const notInGarden = ({ resource, name }: Target, detail: string): Problem =>
+const notInGarden = ({ resource, name }: ProfileAddress, detail: string): Problem =>
   new Problem('PROFILE_UNKNOWN', {
     where: `${resource.kind.toLowerCase()} ${name}`,
     detail,

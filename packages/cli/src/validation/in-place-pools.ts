@@ -13,7 +13,6 @@ import type { ObjectCheck } from './check-object.js';
 /** Checks a pool. `old` is the stored pool, if this is an update. */
 export type PoolCheck = (object: UncheckedObject, old: UncheckedObject | undefined) => ObjectCheck;
 
-/** What the files show of a cluster. */
 interface ClusterInFiles {
   readonly pools: readonly InPlacePool[];
   readonly nodes: readonly Node[];

@@ -53,11 +53,11 @@ export function buildInPlacePoolFigures(
     },
     // The plan also has the nodes that the pool has lost, or shares with another pool.
     total: plan.nodes.length,
-    away: budget.selected + budget.down,
+    unavailable: budget.selected + budget.down,
     limit,
     limitLines: limitLines(report, limit),
     target: pool.spec.target ?? '',
-    remarks: review.warnings.filter((warning) => !isInReport(warning)),
+    validationWarnings: review.warnings.filter((warning) => !isInReport(warning)),
     cells: { AGENT: ({ node }) => formatAgentCell(own(agentReports, node)) },
     nodeLine: ({ node }) => formatAgentLine(own(agentReports, node)),
   };

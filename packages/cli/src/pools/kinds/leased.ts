@@ -142,7 +142,7 @@ function buildFigures(state: LeasedState, policy: PoolPolicy, now: string): Pool
     unseenProgram: 'its program',
     moreData: () => ({ nodeRollout: { target, labels } }),
     total: report.nodes.length,
-    away: unavailableCount,
+    unavailable: unavailableCount,
     limit,
     limitLines: [`limit: ${limit}; unavailable: ${unavailableCount}`],
     cells: {},

@@ -116,7 +116,7 @@ function buildFigures(
   const { replicas, selected, down, maxUnavailable, surge } = report.budget;
   // Gardener allows no limit in a manual pool, so only a conductor can have one.
   const conductorLimit = conductorReport?.limit;
-  const limit = isAuto ? maxUnavailable + surge : (conductorLimit ?? '');
+  const limit = isAuto ? maxUnavailable + surge : conductorLimit;
   const limitText = isAuto ? `${limit} (maxUnavailable ${maxUnavailable}, surge ${surge})` : limit;
 
   const leaseDoubt = isAuto ? undefined : findLeaseDoubt(objects);
@@ -125,7 +125,7 @@ function buildFigures(
       node === undefined && conductorLimit !== undefined ? { conductorLimit } : {},
     report,
     total: replicas,
-    away: selected + down,
+    unavailable: selected + down,
     limit,
     limitLines: limitLines(report, limitText),
     doubt: report.unreadable.length > 0 ? unreadableObjectsDoubt : leaseDoubt,

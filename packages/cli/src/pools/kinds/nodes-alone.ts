@@ -147,7 +147,7 @@ function buildFigures(
   return {
     report,
     total: nodes.length,
-    away,
+    unavailable: away,
     limit,
     doubt: findLeaseDoubt(objects),
     unseenProgram: isBeingRolled(objects, name) ? 'roll' : undefined,
