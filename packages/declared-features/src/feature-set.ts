@@ -25,8 +25,7 @@ export const featureSet = (size: number, positions: Iterable<number>): FeatureSe
 export const featureSetOf = (registry: Registry, names: Iterable<string>): FeatureSet =>
   featureSet(
     registry.names.length,
-    // An unregistered name gets a position outside the registry, which `featureSet` drops.
-    [...names].map((name) => registry.positions.get(name) ?? -1),
+    [...names].flatMap((name) => registry.positions.get(name) ?? []),
   );
 
 /**

@@ -25,7 +25,7 @@ export interface NodePosition<N> {
   slot: number;
 }
 
-/** Creates an empty group. @internal */
+/** @internal */
 export const createGroup = <N>(signature: string, names: readonly string[]): NodeGroup<N> => ({
   signature,
   names: new Set(names),

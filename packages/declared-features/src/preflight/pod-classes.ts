@@ -30,7 +30,7 @@ interface VersionGroup {
   readonly registry: Registry;
 }
 
-/** The index of the scheduler's version group. @internal */
+/** @internal */
 export const schedulerVersionGroup = 0;
 
 /** Creates the classifier for a cluster that runs these versions. @internal */
