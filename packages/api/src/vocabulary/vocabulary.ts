@@ -1,5 +1,4 @@
-// GEP-0031 and Gardener's releases spell some fields differently. The readers in this folder accept
-// both spellings, and report it with these types when the two disagree.
+// The types with which the readers in this folder report a value, and vocabularies that disagree.
 
 /**
  * Which field and label names to use: those in GEP-0031 (`gep`) or those in Gardener's releases

@@ -109,7 +109,6 @@ export function isMarkedReadyByGardener(nodeMarks: NodeMarks): boolean {
   return readySince !== undefined && isBefore(readySince, reasonSince);
 }
 
-/** Whether an attempt has ended since the node was claimed. */
 export function hasAttemptEndedSinceClaim({ attempt, claim }: NodeMarks): boolean {
   if (attempt?.ended === undefined || claim === undefined) return false;
   return Date.parse(attempt.ended) > Date.parse(claim.since);

@@ -240,7 +240,7 @@ const writers: Readonly<Record<AnyEffect, Writer>> = {
     draft.annotations[marks.reboot] = 'ask';
   },
 
-  // Removes the ready mark, which is the "gate" that lets the agent start an update.
+  // Removes the ready mark.
   'close gate': (draft, { node, nodeMarks, context }) => {
     removeReadyMetadata(draft);
 

@@ -76,9 +76,9 @@ export function transitionNode(
   if (outcome !== undefined && 'ok' in outcome) return outcome;
 
   // Some events need a target, but none is refused for the one that it gets.
-  const trial = { ...context, target: context.target ?? 'any' };
+  const withTarget = { ...context, target: context.target ?? 'any' };
   const allowed = rows
-    .filter((other) => 'ok' in followRow(node, nodeMarks, other, trial))
+    .filter((other) => 'ok' in followRow(node, nodeMarks, other, withTarget))
     .map(({ on }) => on);
   if (outcome !== undefined) return refuse(node, allowed, 'MARKS_IN_THE_WAY', outcome);
 

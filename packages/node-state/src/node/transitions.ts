@@ -1,7 +1,7 @@
-// The table of transitions: in a phase, an actor's event leads to the next phase and changes the
-// node's marks. `transitionNode` follows this table. Its exceptions, such as the guards that refuse
-// an event, are all listed in event-rules.ts. A caller's own mistakes, such as `slot-granted`
-// without a target, throw before the table is read; see public/transition-arguments.ts.
+// The table of transitions that `transitionNode` follows. Its exceptions, such as the guards that
+// refuse an event, are all listed in event-rules.ts. A caller's own mistakes, such as
+// `slot-granted` without a target, throw before the table is read; see
+// public/transition-arguments.ts.
 import { requireOneOf } from '@gardener-inplace/api/internal';
 import { type Phase, phases } from './phase.js';
 

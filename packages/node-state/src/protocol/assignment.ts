@@ -112,10 +112,7 @@ export function revisionOf(pool: InPlacePool): string {
   return `${poolId(nameOf(pool))}:${fnv32a(work).toString(36)}`;
 }
 
-/**
- * Formats the target of one round. A node may need the same commands again next week, and each such
- * rollout is a round with its own canaries.
- */
+/** Formats the target of one round. */
 export const formatTarget = (revision: string, round: number): string => `${revision}:${round}`;
 
 interface PoolTarget {
