@@ -4,6 +4,7 @@ import type { KubeClient } from '../client/port.js';
 import { type Clock, systemClock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
+import { startTimeLimit } from '../clock/time-limit.js';
 import { demandOptions, has, isText, refuseMisspeltOptions } from '../process/demand-options.js';
 import { LeaseLock } from './lease-lock.js';
 
@@ -209,13 +210,23 @@ class Candidate {
 
   /** Resolves when the deadline has passed, another candidate holds the lease, or on the signal. */
   private async renewUntilLost(signal: AbortSignal): Promise<void> {
-    const { clock, retryMilliseconds, identity } = this.settings;
     while (!signal.aborted && this.isWithinRenewDeadline()) {
-      await sleep(clock, retryMilliseconds, signal);
-      if (signal.aborted || !this.isWithinRenewDeadline()) return;
-      await this.tryAcquireOrRenew(signal);
+      await this.waitAndRenew(signal);
       const holder = this.lock.lastSeenHolder();
-      if (holder !== undefined && holder !== identity) return;
+      if (holder !== undefined && holder !== this.settings.identity) return;
+    }
+  }
+
+  /** Ends at the deadline at the latest, so that the work stops before another candidate leads. */
+  private async waitAndRenew(signal: AbortSignal): Promise<void> {
+    const { clock, retryMilliseconds } = this.settings;
+    const deadline = startTimeLimit(clock, this.timeUntilRenewDeadline(), signal);
+    try {
+      await sleep(clock, retryMilliseconds, deadline.signal);
+      if (deadline.signal.aborted || !this.isWithinRenewDeadline()) return;
+      await this.tryAcquireOrRenew(deadline.signal);
+    } finally {
+      deadline.release();
     }
   }
 
@@ -243,8 +254,12 @@ class Candidate {
   }
 
   private isWithinRenewDeadline(): boolean {
-    if (this.renewedAt === undefined) return false;
+    return this.timeUntilRenewDeadline() > 0;
+  }
+
+  private timeUntilRenewDeadline(): number {
+    if (this.renewedAt === undefined) return 0;
     const { clock, renewDeadlineMilliseconds } = this.settings;
-    return clock.monotonic() - this.renewedAt < renewDeadlineMilliseconds;
+    return this.renewedAt + renewDeadlineMilliseconds - clock.monotonic();
   }
 }

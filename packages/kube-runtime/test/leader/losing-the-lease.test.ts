@@ -26,6 +26,26 @@ describe('losing the lease', () => {
     expect([a.elector.isLeader(), clock.pendingTimers]).toEqual([false, 0]);
   });
 
+  it.each([
+    { cause: 'calls that hang', fault: 'hang', retryMilliseconds: 2000 },
+    { cause: 'the wait between attempts', fault: refused, retryMilliseconds: 8000 },
+  ] as const)('is not put off beyond the deadline by $cause', async ({ fault, ...timing }) => {
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
+    let isDown = false;
+    const a = candidate(server, clock, 'a', {
+      client: server.client(() => (isDown ? fault : undefined)),
+      retryMilliseconds: timing.retryMilliseconds,
+    });
+    await clock.advance(0);
+    isDown = true;
+    await clock.advance(9999);
+    expect(a.leadership()?.lost.aborted).toBe(false);
+    await clock.advance(1);
+    expect(a.leadership()?.lost.aborted).toBe(true);
+    expect([await a.ended, clock.pendingTimers]).toEqual(['lost', 0]);
+  });
+
   it('one failed renewal does not lose it', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
