@@ -1,4 +1,4 @@
-import { isKubeError, KubeError } from '../client/error.js';
+import { clientError, isKubeError } from '../client/error.js';
 import type { CallOptions, KubeClient, KubeObject, Resource } from '../client/port.js';
 import { createBackoff } from '../clock/backoff.js';
 import { type Clock, systemClock } from '../clock/clock.js';
@@ -135,11 +135,7 @@ async function findRefusals(
         if (typeof status?.allowed === 'boolean') {
           return status.allowed ? undefined : { ...access, ...saidBy(status) };
         }
-        throw new KubeError({
-          code: 0,
-          reason: 'ClientResponse',
-          message: `the access review for ${verb} ${path} has no verdict`,
-        });
+        throw clientError('ClientResponse', `the access review for ${verb} ${path} has no verdict`);
       } catch (error) {
         if (isKubeError(error) && error.code === 404) return undefined;
         throw error;

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { KubeError } from './error.js';
+import { clientError } from './error.js';
 
 /** An answer whose head has arrived. */
 export interface WireAnswer extends AsyncIterable<Buffer> {
@@ -23,11 +23,7 @@ export const decompressed = (response: IncomingMessage): WireAnswer => {
         yield* pipeline(response, createGunzip({ chunkSize: 64 * 1024 }), () => undefined);
       } catch (failure) {
         if (!String((failure as { code?: unknown }).code).startsWith('Z_')) throw failure;
-        throw new KubeError({
-          code: 0,
-          reason: 'ClientResponse',
-          message: 'the compressed response is incomplete or damaged',
-        });
+        throw clientError('ClientResponse', 'the compressed response is incomplete or damaged');
       }
     },
   };
@@ -49,11 +45,7 @@ export const readAnswer = async (response: WireAnswer, maximumBytes: number): Pr
   for await (const chunk of response) {
     size += chunk.length;
     if (size > maximumBytes) {
-      throw new KubeError({
-        code: 0,
-        reason: 'ClientResponse',
-        message: `the response is larger than ${maximumBytes} bytes`,
-      });
+      throw clientError('ClientResponse', `the response is larger than ${maximumBytes} bytes`);
     }
     chunks.push(chunk);
   }

@@ -2,7 +2,7 @@ import { type Clock } from '../clock/clock.js';
 import { startTimeLimit, type TimeLimit } from '../clock/time-limit.js';
 import { isRecord } from '../record.js';
 import { type Answer, readAnswer, type WireAnswer } from './answer.js';
-import { KubeError } from './error.js';
+import { clientError, type KubeError } from './error.js';
 import type { CallOptions } from './port.js';
 import { ProxyError } from './proxy/agent.js';
 import { type Attempt, waitAfterAnswer, waitAfterFailure, withRetries } from './retry.js';
@@ -69,22 +69,20 @@ const parse = (answer: Answer, what: string): object => {
   } catch {
     // Said below: the parser's words quote the answer.
   }
-  throw new KubeError({
-    code: 0,
-    reason: 'ClientResponse',
-    message: `${what} returned status ${answer.code} with a body that is not a JSON object`,
-  });
+  throw clientError(
+    'ClientResponse',
+    `${what} returned status ${answer.code} with a body that is not a JSON object`,
+  );
 };
 
 const serialize = (body: unknown, what: string): string | undefined => {
   try {
     return JSON.stringify(body);
   } catch {
-    throw new KubeError({
-      code: 0,
-      reason: 'ClientRequest',
-      message: `${what} cannot be sent: its body cannot be serialized as JSON`,
-    });
+    throw clientError(
+      'ClientRequest',
+      `${what} cannot be sent: its body cannot be serialized as JSON`,
+    );
   }
 };
 

@@ -5,7 +5,7 @@ import type { KubeConfigShape } from './access/kube-config.js';
 import { type KubeconfigSource, openAccess } from './access/open-access.js';
 import type { ServerOptions } from './access/server.js';
 import { createCaller, defaultTimeoutMilliseconds, type RequestFacts } from './call.js';
-import { KubeError } from './error.js';
+import { clientError, unusableConfig } from './error.js';
 import { type KubeFetch, transportThrough } from './fetch-transport.js';
 import { lines } from './lines.js';
 import { collectionPath, creationPath, objectPath, withQuery } from './path.js';
@@ -132,11 +132,7 @@ const optionNames: readonly (keyof KubeClientOptions)[] = [
  */
 export const createKubeClient = async (options: KubeClientOptions): Promise<ClosableKubeClient> => {
   if (typeof options?.userAgent !== 'string') {
-    throw new KubeError({
-      code: 0,
-      reason: 'ClientConfiguration',
-      message: 'a client needs a userAgent, the name and version of its program',
-    });
+    throw unusableConfig('a client needs a userAgent, the name and version of its program');
   }
   refuseMisspeltOptions('createKubeClient', options, optionNames);
   const clock = options.clock ?? systemClock;
@@ -338,11 +334,10 @@ const readListItems = <T extends KubeObject>(resource: Resource, items: unknown)
   const list: readonly unknown[] = Array.isArray(items) ? items : [null];
   return list.map((item) => {
     if (isKubeObject(item)) return withKind(resource, item as T);
-    throw new KubeError({
-      code: 0,
-      reason: 'ClientResponse',
-      message: `the list of ${resource.plural} contains an item that is not an object`,
-    });
+    throw clientError(
+      'ClientResponse',
+      `the list of ${resource.plural} contains an item that is not an object`,
+    );
   });
 };
 

@@ -56,3 +56,23 @@ export class KubeError extends Error implements KubeErrorFacts {
 /** Whether an error is a `KubeError` and, if `reason` is given, has that reason. */
 export const isKubeError = (error: unknown, reason?: string): error is KubeError =>
   error instanceof KubeError && (reason === undefined || error.reason === reason);
+
+type ClientReason =
+  | 'ClientTimeout'
+  | 'ClientNetwork'
+  | 'ClientAborted'
+  | 'ClientClosed'
+  | 'ClientResponse'
+  | 'ClientRequest'
+  | 'ClientCredentials'
+  | 'ClientConfiguration';
+
+/** An error for which the server sent no usable answer, so that it has no HTTP status. */
+export const clientError = (
+  reason: ClientReason,
+  message: string,
+  kubeconfig?: string,
+): KubeError => new KubeError({ code: 0, reason, message, kubeconfig });
+
+export const unusableConfig = (message: string, kubeconfig?: string): KubeError =>
+  clientError('ClientConfiguration', message, kubeconfig);

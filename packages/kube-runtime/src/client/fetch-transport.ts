@@ -1,5 +1,5 @@
 import { onAbort } from '../clock/on-abort.js';
-import { KubeError } from './error.js';
+import { clientError, unusableConfig } from './error.js';
 import { closed, type Transport, untilAborted } from './transport.js';
 
 /**
@@ -45,11 +45,7 @@ async function* readChunks(answer: FetchAnswer, signal: AbortSignal): AsyncGener
 /** HTTP through the caller's own client. */
 export const transportThrough = (send: KubeFetch | undefined): Transport => {
   if (typeof send !== 'function') {
-    throw new KubeError({
-      code: 0,
-      reason: 'ClientConfiguration',
-      message: 'fetch must be a function',
-    });
+    throw unusableConfig('fetch must be a function');
   }
   const running = new Set<() => void>();
   let isClosed = false;
@@ -85,11 +81,7 @@ export const transportThrough = (send: KubeFetch | undefined): Transport => {
           signal,
         );
         if (typeof answer?.status === 'number' && typeof answer.text === 'function') return answer;
-        throw new KubeError({
-          code: 0,
-          reason: 'ClientResponse',
-          message: 'the fetch function must resolve to a Response',
-        });
+        throw clientError('ClientResponse', 'the fetch function must resolve to a Response');
       };
       const answer = await sent().catch(fail);
       return {

@@ -1,5 +1,5 @@
 import { StringDecoder } from 'node:string_decoder';
-import { KubeError } from './error.js';
+import { clientError } from './error.js';
 
 /**
  * Splits a stream into its complete lines. A last line without an end was cut off and is dropped:
@@ -23,11 +23,7 @@ export async function* lines(
       if (line.trim() !== '') yield line;
     }
     if (length > maximumLength) {
-      throw new KubeError({
-        code: 0,
-        reason: 'ClientResponse',
-        message: `an event is longer than ${maximumLength} characters`,
-      });
+      throw clientError('ClientResponse', `an event is longer than ${maximumLength} characters`);
     }
   }
 }

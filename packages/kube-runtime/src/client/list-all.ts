@@ -1,4 +1,4 @@
-import { isKubeError, KubeError } from './error.js';
+import { clientError, isKubeError } from './error.js';
 import type { KubeClient, KubeObject, ListOptions, ListResult, Resource } from './port.js';
 
 /** Whether the resourceVersion or the continue token has expired. */
@@ -68,11 +68,7 @@ export async function* readPages<T extends KubeObject>(
   const used = new Set<string>();
   const readFrom = async (token: string): Promise<ListResult<T>> => {
     if (used.has(token)) {
-      throw new KubeError({
-        code: 0,
-        reason: 'ClientResponse',
-        message: `the list of ${plural} repeats a continue token`,
-      });
+      throw clientError('ClientResponse', `the list of ${plural} repeats a continue token`);
     }
     used.add(token);
     return read({ ...first, ...anyVersion, continue: token });

@@ -1,10 +1,10 @@
-import { KubeError } from './error.js';
+import { clientError } from './error.js';
 import type { ObjectReference, Resource } from './port.js';
 
 type Query = Readonly<Record<string, string | number | undefined>>;
 
 const refuse = (message: string): never => {
-  throw new KubeError({ code: 0, reason: 'ClientRequest', message });
+  throw clientError('ClientRequest', message);
 };
 
 /**

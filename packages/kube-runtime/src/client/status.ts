@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { TimeLimit } from '../clock/time-limit.js';
-import { isKubeError, KubeError, type KubeErrorFacts } from './error.js';
+import { clientError, isKubeError, KubeError, type KubeErrorFacts } from './error.js';
 
 /**
  * The reason for each HTTP status, used if the response is not a Status (a proxy's page, an empty
@@ -85,13 +85,13 @@ export const buildStatusError = (
 /** Turns whatever went wrong before an answer was complete into a `KubeError`. */
 export const buildFailureError = (failure: unknown, what: string, limit: TimeLimit): KubeError => {
   if (limit.cause() === 'caller') {
-    return new KubeError({ code: 0, reason: 'ClientAborted', message: `${what} was cancelled` });
+    return clientError('ClientAborted', `${what} was cancelled`);
   }
   if (limit.cause() === 'timeout') {
-    return new KubeError({ code: 0, reason: 'ClientTimeout', message: `${what} timed out` });
+    return clientError('ClientTimeout', `${what} timed out`);
   }
   if (isKubeError(failure)) return failure;
   const { code, message } = asFields(failure);
   const detail = readBoundedString(code) ?? readBoundedString(message) ?? 'unknown failure';
-  return new KubeError({ code: 0, reason: 'ClientNetwork', message: `${what} failed: ${detail}` });
+  return clientError('ClientNetwork', `${what} failed: ${detail}`);
 };

@@ -5,7 +5,7 @@ import type { Access, Credentials } from './access/access.js';
 import { createPemCheck } from './access/check-pem.js';
 import { decompressed, type WireAnswer } from './answer.js';
 import { keepAliveProbeMilliseconds } from './connection-options.js';
-import { KubeError } from './error.js';
+import { clientError, type KubeError } from './error.js';
 import { agentFor } from './proxy/agent.js';
 import { type Environment, hostOf, portOf, proxyFor } from './proxy/choose-proxy.js';
 
@@ -41,8 +41,7 @@ export interface Transport {
  */
 const idleMilliseconds = 60_000;
 
-export const closed = (): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientClosed', message: 'the client is closed' });
+export const closed = (): KubeError => clientError('ClientClosed', 'the client is closed');
 
 export const isConnectionLost = (failure: unknown): boolean =>
   ['ECONNRESET', 'EPIPE'].includes((failure as { code?: string } | undefined)?.code ?? '');

@@ -1,13 +1,9 @@
-import { isKubeError, KubeError } from './error.js';
+import { clientError, isKubeError, type KubeError } from './error.js';
 import type { KubeObject, Resource, WatchEvent } from './port.js';
 import { buildStatusError } from './status.js';
 
 const unreadable = (): KubeError =>
-  new KubeError({
-    code: 0,
-    reason: 'ClientResponse',
-    message: 'the watch sent a line that is not an event',
-  });
+  clientError('ClientResponse', 'the watch sent a line that is not an event');
 
 /** May it be read as an object of Kubernetes? */
 export const isKubeObject = (value: unknown): value is KubeObject =>

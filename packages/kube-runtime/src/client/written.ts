@@ -1,10 +1,9 @@
 import { isRecord } from '../record.js';
-import { KubeError } from './error.js';
+import { clientError, type KubeError } from './error.js';
 import type { KubeObject, Patch, Resource } from './port.js';
 import { withKind } from './watch.js';
 
-const unsendable = (message: string): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientRequest', message });
+const unsendable = (message: string): KubeError => clientError('ClientRequest', message);
 
 /**
  * Prepares a whole object for sending. The server requires apiVersion and kind, which the resource

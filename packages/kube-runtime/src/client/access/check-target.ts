@@ -1,5 +1,5 @@
 import { isRecord } from '../../record.js';
-import { KubeError } from '../error.js';
+import { unusableConfig } from '../error.js';
 
 interface Kind {
   readonly is: (value: unknown) => boolean;
@@ -75,11 +75,7 @@ const check = (what: string, entry: object, fields: Readonly<Record<string, Kind
   for (const [field, value] of Object.entries(entry)) {
     const kind = Object.hasOwn(fields, field) ? fields[field] : undefined;
     if (kind === undefined || value === undefined || value === null || kind.is(value)) continue;
-    throw new KubeError({
-      code: 0,
-      reason: 'ClientConfiguration',
-      message: `${field} of the kubeconfig's ${what} is not ${kind.name}`,
-    });
+    throw unusableConfig(`${field} of the kubeconfig's ${what} is not ${kind.name}`);
   }
 };
 
@@ -102,11 +98,7 @@ export const checkTarget = ({
         (field) => Object.keys(given[field] ?? {}).length > 0,
       );
   if (stray !== undefined) {
-    throw new KubeError({
-      code: 0,
-      reason: 'ClientConfiguration',
-      message: `${stray} of the kubeconfig's user needs the field "as"`,
-    });
+    throw unusableConfig(`${stray} of the kubeconfig's user needs the field "as"`);
   }
   check('exec', (user as { readonly exec?: object | null }).exec ?? {}, pluginFields);
 };

@@ -3,7 +3,7 @@ import { type Clock, systemClock } from '../../clock/clock.js';
 import { onAbort } from '../../clock/on-abort.js';
 import { sleep } from '../../clock/sleep.js';
 import { decodeText, TextError } from '../../text/decode-text.js';
-import { KubeError } from '../error.js';
+import { clientError, type KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Credentials } from './access.js';
 import { firstDocument } from './document.js';
@@ -61,8 +61,7 @@ export const withExecCredential = (
   },
 });
 
-const failed = (message: string): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientCredentials', message });
+const failed = (message: string): KubeError => clientError('ClientCredentials', message);
 
 /**
  * Runs a credential plugin when its last credential is about to expire or was rejected, and never

@@ -1,5 +1,5 @@
 import { describeReadFailure, readTextFile } from '../../text/read-text-file.js';
-import { KubeError } from '../error.js';
+import { clientError } from '../error.js';
 import { type Clock, systemClock } from '../../clock/clock.js';
 
 /**
@@ -28,11 +28,10 @@ export const createFileCache = (clock: Clock = systemClock): FileCache => {
         return known.content;
       }
       const content = load(path).catch((failure: unknown) => {
-        throw new KubeError({
-          code: 0,
-          reason: 'ClientCredentials',
-          message: `${path} cannot be read: ${describeReadFailure(failure)}`,
-        });
+        throw clientError(
+          'ClientCredentials',
+          `${path} cannot be read: ${describeReadFailure(failure)}`,
+        );
       });
       cached.set(path, { at: clock.monotonic(), content });
       content.catch(() => cached.delete(path));

@@ -1,4 +1,4 @@
-import { KubeError } from '../error.js';
+import { clientError, unusableConfig, KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access, Credentials, TlsFacts } from './access.js';
 import { readClusterInfo, type DescribedCluster } from './cluster-info.js';
@@ -59,11 +59,7 @@ export const isKubeConfigShape = (value: unknown): value is KubeConfigShape =>
 export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environment): Access => {
   const cluster = config.getCurrentCluster();
   if (cluster === null) {
-    throw new KubeError({
-      code: 0,
-      reason: 'ClientConfiguration',
-      message: 'the KubeConfig has no current cluster',
-    });
+    throw unusableConfig('the KubeConfig has no current cluster');
   }
   const plugin = (config.getCurrentUser()?.exec ?? undefined) as ExecPlugin | undefined;
   const exec =
@@ -148,9 +144,8 @@ const asCredentialError = (work: Promise<Credentials>): Promise<Credentials> =>
   work.catch((failure: unknown) => {
     if (failure instanceof KubeError) throw failure;
     const { code } = failure as { code?: unknown };
-    throw new KubeError({
-      code: 0,
-      reason: 'ClientCredentials',
-      message: `credentials could not be prepared${typeof code === 'string' ? ` (${code})` : ''}`,
-    });
+    throw clientError(
+      'ClientCredentials',
+      `credentials could not be prepared${typeof code === 'string' ? ` (${code})` : ''}`,
+    );
   });

@@ -2,7 +2,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { isRecord } from '../../record.js';
 import { describeReadFailure, readTextFile } from '../../text/read-text-file.js';
 import { YamlError } from '../../yaml/syntax.js';
-import { isKubeError, KubeError } from '../error.js';
+import { unusableConfig, isKubeError } from '../error.js';
 import { checkTarget } from './check-target.js';
 import { firstDocument } from './document.js';
 import type { ExecPlugin } from './exec-plugin.js';
@@ -54,9 +54,6 @@ export interface KubeconfigTarget {
   readonly cluster: KubeconfigCluster;
   readonly user: KubeconfigUser;
 }
-
-const unusable = (message: string, kubeconfig?: string): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientConfiguration', message, kubeconfig });
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -150,11 +147,11 @@ const parseKubeconfigDocument = (text: string): Fields => {
     document = firstDocument(text) ?? {};
   } catch (failure) {
     if (!(failure instanceof YamlError)) throw failure;
-    if (failure.code === 'TOO_DEEP') throw unusable('the kubeconfig is nested too deeply');
-    throw unusable(`the kubeconfig is not a YAML or JSON object: ${failure.message}`);
+    if (failure.code === 'TOO_DEEP') throw unusableConfig('the kubeconfig is nested too deeply');
+    throw unusableConfig(`the kubeconfig is not a YAML or JSON object: ${failure.message}`);
   }
   if (isRecord(document)) return document;
-  throw unusable('the kubeconfig is not a YAML or JSON object');
+  throw unusableConfig('the kubeconfig is not a YAML or JSON object');
 };
 
 /**
@@ -193,7 +190,7 @@ const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => 
   } catch (failure) {
     if ((failure as { code?: unknown }).code === 'ENOENT') return undefined;
     const cause = isKubeError(failure) ? failure.message : describeReadFailure(failure);
-    throw unusable(`the kubeconfig ${path} cannot be read: ${cause}`, path);
+    throw unusableConfig(`the kubeconfig ${path} cannot be read: ${cause}`, path);
   }
 };
 
@@ -204,22 +201,22 @@ export const resolveTarget = (
 ): KubeconfigTarget => {
   // Without a context, kubectl takes the cluster and the user that have no name.
   if (name === undefined && !config.clusters.has('')) {
-    throw unusable('the kubeconfig has no current context');
+    throw unusableConfig('the kubeconfig has no current context');
   }
   const context = name === undefined ? {} : config.contexts.get(name);
   if (context === undefined) {
-    throw unusable(`the kubeconfig has no context ${JSON.stringify(name)}`);
+    throw unusableConfig(`the kubeconfig has no context ${JSON.stringify(name)}`);
   }
   const cluster = config.clusters.get(context.cluster ?? '');
   if (cluster === undefined) {
-    throw unusable(
+    throw unusableConfig(
       `context ${JSON.stringify(name)} refers to the unknown cluster ${JSON.stringify(context.cluster ?? '')}`,
     );
   }
   const needsNoUser = context.user === undefined || /^http:/i.test(String(cluster.server));
   const user = config.users.get(context.user ?? '') ?? (needsNoUser ? {} : undefined);
   if (user === undefined) {
-    throw unusable(
+    throw unusableConfig(
       `context ${JSON.stringify(name)} refers to the unknown user ${JSON.stringify(context.user ?? '')}`,
     );
   }

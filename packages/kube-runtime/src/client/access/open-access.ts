@@ -1,6 +1,6 @@
 import { delimiter } from 'node:path';
 import { unescape } from 'node:querystring';
-import { KubeError } from '../error.js';
+import { clientError, unusableConfig } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
 import { readClusterInfo } from './cluster-info.js';
@@ -31,9 +31,6 @@ export interface AccessOptions {
   readonly env?: Environment;
 }
 
-const unusable = (message: string, kubeconfig?: string): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientConfiguration', message, kubeconfig });
-
 const isKubeconfigText = (source: string): boolean =>
   source.includes('\n') || source.trimStart().startsWith('{');
 
@@ -51,7 +48,7 @@ export const openAccess = async (
   }
   if (kubeconfig === undefined) return accessFromSurroundings(context, env, accountFolder);
   if (typeof kubeconfig !== 'string') {
-    throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
+    throw unusableConfig('the kubeconfig must be YAML, a path or a KubeConfig');
   }
   if (isKubeconfigText(kubeconfig)) {
     return accessToTarget(resolveTarget(parseKubeconfig(kubeconfig), context), env);
@@ -59,7 +56,8 @@ export const openAccess = async (
   const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) =>
     accessToTarget(target, env),
   );
-  if (access === undefined) throw unusable(`there is no kubeconfig at ${kubeconfig}`, kubeconfig);
+  if (access === undefined)
+    throw unusableConfig(`there is no kubeconfig at ${kubeconfig}`, kubeconfig);
   return access;
 };
 
@@ -78,7 +76,7 @@ const accessFromSurroundings = async (
   );
   if (access !== undefined) return access;
   if (account !== undefined) return accessToServer(account);
-  throw unusable(
+  throw unusableConfig(
     env['KUBECONFIG']
       ? `there is no kubeconfig at ${paths.join(delimiter)}`
       : 'there is neither a kubeconfig (KUBECONFIG, ~/.kube/config) nor a service account',
@@ -139,7 +137,7 @@ const accessToTarget = async (target: KubeconfigTarget, env: Environment): Promi
 const notRenewed = (): never => {
   const message =
     'the token of the auth provider could not be renewed; run any kubectl command to renew it';
-  throw new KubeError({ code: 0, reason: 'ClientCredentials', message });
+  throw clientError('ClientCredentials', message);
 };
 
 /**
@@ -187,7 +185,9 @@ const resolveServerUrl = ({ cluster, user }: KubeconfigTarget): string => {
   const { server = '' } = cluster;
   if (server === '' || /^[a-z][a-z0-9+.-]*:\/\//i.test(server)) return server;
   if (/\/./.test(server)) {
-    throw unusable(`the server address ${quotedAddress(server)} is neither a URL nor host:port`);
+    throw unusableConfig(
+      `the server address ${quotedAddress(server)} is neither a URL nor host:port`,
+    );
   }
   const hasCertificate =
     hasAuthority({ cluster }) ||

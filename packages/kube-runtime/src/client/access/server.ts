@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { checkServerIdentity } from 'node:tls';
-import { KubeError } from '../error.js';
+import { unusableConfig } from '../error.js';
 import type { Access, Credentials, TlsFacts } from './access.js';
 import { createFileCache, type FileCache } from './file-cache.js';
 import { systemRoots } from './system-roots.js';
@@ -58,9 +58,6 @@ export interface Impersonation {
   readonly extra?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
-const unusable = (message: string): KubeError =>
-  new KubeError({ code: 0, reason: 'ClientConfiguration', message });
-
 export const isLoopback = (hostname: string): boolean => {
   const host = hostname.replace(/^\[|\]$/g, '');
   return (
@@ -77,13 +74,14 @@ export const quotedAddress = (text: string): string =>
 
 /** Checks the address of an API server. */
 export const serverUrl = (text: string, insecure: boolean): URL => {
-  if (!URL.canParse(text)) throw unusable(`the server address ${quotedAddress(text)} is not a URL`);
+  if (!URL.canParse(text))
+    throw unusableConfig(`the server address ${quotedAddress(text)} is not a URL`);
   const url = new URL(text);
   if (url.protocol !== 'https:' && url.protocol !== 'http:') {
-    throw unusable(`the server address ${url.origin} is neither https nor http`);
+    throw unusableConfig(`the server address ${url.origin} is neither https nor http`);
   }
   if (url.protocol === 'http:' && !insecure && !isLoopback(url.hostname)) {
-    throw unusable(`plain http to ${url.host} would send credentials unencrypted; use https`);
+    throw unusableConfig(`plain http to ${url.host} would send credentials unencrypted; use https`);
   }
   return url;
 };
