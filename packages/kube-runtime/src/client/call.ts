@@ -26,16 +26,13 @@ export interface CallerOptions {
   readonly userAgent: string;
   /** An answer larger than this is refused. Default 256 MiB. */
   readonly maximumResponseBytes?: number | undefined;
-  /**
-   * A warning that the server attached to an answer: a deprecation, an unknown field. Each text
-   * once.
-   */
+  /** Called once for each distinct warning of the server, such as a deprecation. */
   readonly onWarning?: ((text: string) => void) | undefined;
   readonly onRequest?: ((facts: RequestFacts) => void) | undefined;
   readonly clock: Clock;
 }
 
-interface Call extends CallOptions {
+export interface Call extends CallOptions {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly path: string;
   readonly contentType?: string;
@@ -46,192 +43,191 @@ interface Call extends CallOptions {
   readonly retry?: boolean;
 }
 
-export interface Caller {
-  /** Sends a call and parses the JSON answer; anything but 2xx rejects with a `KubeError`. */
-  json(call: Call): Promise<object>;
-  /** Opens a stream. The caller of this function releases the limit when it is done reading. */
-  stream(path: string, limit: TimeLimit, retry?: boolean): Promise<WireAnswer>;
-  fail(failure: unknown, what: string, limit: TimeLimit): KubeError;
-  readonly maximumResponseBytes: number;
-  close(): void;
-}
+/** A request before it has a time limit. */
+type Request = Omit<WireRequest, 'signal' | 'hold'>;
 
 export const defaultTimeoutMilliseconds = 30_000;
 const defaultMaximumBytes = 256 * 1024 * 1024;
 
-const describeRequest = (method: string, path: string): string =>
+/** Sends calls to one API server. It adds the time limit and headers, and handles retries. */
+export class Caller {
+  readonly maximumResponseBytes: number;
+  private readonly clock: Clock;
+  private readonly onRequest: CallerOptions['onRequest'];
+  private readonly warn: (warning: string) => void;
+  private readonly commonHeaders: WireRequest['headers'];
+  /** Aborts on `close`, to end the waits between retries. */
+  private readonly closing = new AbortController();
+
+  constructor(
+    private readonly transport: Transport,
+    options: CallerOptions,
+  ) {
+    const { maximumResponseBytes = defaultMaximumBytes } = options;
+    this.maximumResponseBytes = maximumResponseBytes;
+    this.clock = options.clock;
+    this.onRequest = options.onRequest;
+    this.warn = withoutRepeats(options.onWarning);
+    this.commonHeaders = {
+      'User-Agent': formatUserAgent(options.userAgent),
+      Accept: 'application/json',
+    };
+  }
+
+  /** Sends a call and parses the JSON answer; anything but 2xx rejects with a `KubeError`. */
+  async json(call: Call): Promise<object> {
+    const { timeoutMilliseconds = defaultTimeoutMilliseconds } = call;
+    const what = describeRequest(call);
+    const limit = startTimeLimit(this.clock, timeoutMilliseconds, call.signal);
+    try {
+      const response = await this.send(this.encode(call), limit, call.retry);
+      return parseObject(await readAnswer(response, this.maximumResponseBytes), what);
+    } catch (failure) {
+      throw this.toKubeError(failure, what, limit);
+    } finally {
+      limit.release();
+    }
+  }
+
+  /** Opens a watch. Release the limit once the stream has been read. */
+  stream(path: string, limit: TimeLimit, retry?: boolean): Promise<WireAnswer> {
+    const request = { method: 'GET', path, headers: this.commonHeaders, isWatch: true };
+    return this.send(request, limit, retry);
+  }
+
+  /** A proxy that was set for other traffic is easily overlooked, so the error names it. */
+  toKubeError(failure: unknown, what: string, limit: TimeLimit): KubeError {
+    const { proxy } = this.transport;
+    const mustNameProxy = proxy !== undefined && !(failure instanceof ProxyError);
+    const subject = mustNameProxy ? `${what} through the proxy ${proxy}` : what;
+    return buildFailureError(failure, subject, limit);
+  }
+
+  close(): void {
+    this.closing.abort();
+    this.transport.close();
+  }
+
+  private encode(call: Call): Request {
+    const { method, path, accept, contentType } = call;
+    const body = serializeBody(call);
+    const headers = {
+      ...this.commonHeaders,
+      ...(accept !== undefined && { Accept: accept }),
+      ...(body !== undefined && {
+        'Content-Type': contentType ?? 'application/json',
+        'Content-Length': String(Buffer.byteLength(body)),
+      }),
+    };
+    return { method, path, headers, body };
+  }
+
+  /** Resolves with a successful answer, whose body is still to be read. */
+  private send(request: Request, limit: TimeLimit, mayRetry = true): Promise<WireAnswer> {
+    const bounds = { clock: this.clock, limit, closing: this.closing.signal };
+    return withRetries(() => this.attempt(request, limit, mayRetry), bounds);
+  }
+
+  private async attempt(
+    request: Request,
+    limit: TimeLimit,
+    mayRetry: boolean,
+  ): Promise<Attempt<WireAnswer>> {
+    let response: WireAnswer;
+    try {
+      response = await this.openAndReport({ ...request, signal: limit.signal, hold: limit.hold });
+    } catch (failure) {
+      const waitSeconds = mayRetry ? waitAfterFailure(request.method, failure) : undefined;
+      return { failure, waitSeconds };
+    }
+    const { statusCode: code = 0, headers } = response;
+    const isSuccess = request.isWatch ? code === 200 : code >= 200 && code <= 299;
+    if (isSuccess) return { value: response };
+
+    const obeysRetryAfter = mayRetry && parseRetryAfter(headers, this.clock.now()) !== undefined;
+    const answer = await readAnswer(response, this.maximumResponseBytes).catch((error: unknown) => {
+      // An overloaded gateway may not finish its page, and the head says all that a retry needs.
+      if (obeysRetryAfter && !this.closing.signal.aborted) return { code, headers, text: '' };
+      throw error;
+    });
+    const failure = buildResponseError(answer, describeRequest(request), this.clock.now());
+    return {
+      failure,
+      waitSeconds: obeysRetryAfter ? waitAfterAnswer(code, failure.retryAfterSeconds) : undefined,
+    };
+  }
+
+  private async openAndReport(request: WireRequest): Promise<WireAnswer> {
+    const startedAt = this.clock.monotonic();
+    try {
+      const response = await this.transport.open(request);
+      this.report(request.method, startedAt, response);
+      parseWarnings(response.headers).forEach(this.warn);
+      return response;
+    } catch (failure) {
+      this.report(request.method, startedAt);
+      throw failure;
+    }
+  }
+
+  private report(method: string, startedAt: number, response?: WireAnswer): void {
+    const { clock, onRequest, transport } = this;
+    const seconds = (clock.monotonic() - startedAt) / 1000;
+    const serverTime = Date.parse(response?.headers.date ?? '');
+    onRequest?.({
+      method,
+      host: transport.host,
+      code: response?.statusCode ?? 0,
+      seconds,
+      ...(!Number.isNaN(serverTime) && { serverTime }),
+    });
+  }
+}
+
+const describeRequest = ({ method, path }: Pick<Request, 'method' | 'path'>): string =>
   `${method} ${path.split('?', 1)[0]}`;
 
-const parse = (answer: Answer, what: string): object => {
+function serializeBody(call: Call): string | undefined {
   try {
-    const value: unknown = JSON.parse(answer.text);
-    if (isRecord(value)) return value;
+    return JSON.stringify(call.body);
   } catch {
-    // Said below: the parser's words quote the answer.
+    const message = `${describeRequest(call)} cannot be sent: its body cannot be serialized as JSON`;
+    throw clientError('ClientRequest', message);
   }
-  throw clientError(
-    'ClientResponse',
-    `${what} returned status ${answer.code} with a body that is not a JSON object`,
-  );
-};
+}
 
-const serialize = (body: unknown, what: string): string | undefined => {
-  try {
-    return JSON.stringify(body);
-  } catch {
-    throw clientError(
-      'ClientRequest',
-      `${what} cannot be sent: its body cannot be serialized as JSON`,
-    );
-  }
-};
-
-const buildResponseError = (answer: Answer, what: string, now: number): KubeError => {
-  const status = answer.text.startsWith('{') ? parseStatus(answer.text) : undefined;
-  return buildStatusError(status, {
-    code: answer.code,
-    message: `${what} failed with status ${answer.code}`,
-    retryAfterSeconds: parseRetryAfter(answer.headers, now),
-  });
-};
-
-const parseStatus = (text: string): unknown => {
+/** The parser's error is dropped, because it quotes the answer. */
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
     return undefined;
   }
-};
+}
 
-/** Calls back once for each text; after a thousand strings it may begin to repeat itself. */
-const once = (callback: ((text: string) => void) | undefined): ((text: string) => void) => {
-  const told = new Set<string>();
-  return (text) => {
-    if (callback === undefined || told.has(text)) return;
-    if (told.size >= 1000) told.clear();
-    told.add(text);
-    callback(text);
+function parseObject(answer: Answer, what: string): object {
+  const value = tryParseJson(answer.text);
+  if (isRecord(value)) return value;
+  const message = `${what} returned status ${answer.code} with a body that is not a JSON object`;
+  throw clientError('ClientResponse', message);
+}
+
+function buildResponseError(answer: Answer, what: string, now: number): KubeError {
+  const status = answer.text.startsWith('{') ? tryParseJson(answer.text) : undefined;
+  return buildStatusError(status, {
+    code: answer.code,
+    message: `${what} failed with status ${answer.code}`,
+    retryAfterSeconds: parseRetryAfter(answer.headers, now),
+  });
+}
+
+/** It remembers at most a thousand warnings, so one may be repeated after that many others. */
+function withoutRepeats(onWarning: CallerOptions['onWarning']): (warning: string) => void {
+  const reported = new Set<string>();
+  return (warning) => {
+    if (onWarning === undefined || reported.has(warning)) return;
+    if (reported.size >= 1000) reported.clear();
+    reported.add(warning);
+    onWarning(warning);
   };
-};
-
-/**
- * Sends calls to one API server, one way for all verbs: limit, credentials, User-Agent, warnings,
- * retries, errors.
- */
-export const createCaller = (transport: Transport, options: CallerOptions): Caller => {
-  const { clock, onRequest, maximumResponseBytes = defaultMaximumBytes } = options;
-  const warn = once(options.onWarning);
-  const common = { 'User-Agent': formatUserAgent(options.userAgent), Accept: 'application/json' };
-
-  const observed = async (method: string, send: () => Promise<WireAnswer>): Promise<WireAnswer> => {
-    const started = clock.monotonic();
-    const report = (code: number, date = ''): void => {
-      const seconds = (clock.monotonic() - started) / 1000;
-      const serverTime = Date.parse(date);
-      onRequest?.({
-        method,
-        host: transport.host,
-        code,
-        seconds,
-        ...(!Number.isNaN(serverTime) && { serverTime }),
-      });
-    };
-    try {
-      const response = await send();
-      report(response.statusCode ?? 0, response.headers.date);
-      parseWarnings(response.headers).forEach(warn);
-      return response;
-    } catch (failure) {
-      report(0);
-      throw failure;
-    }
-  };
-
-  const closing = new AbortController();
-
-  /**
-   * A proxy that was set for other traffic is easily overlooked, so timeouts and TLS errors name
-   * it.
-   */
-  const fail: Caller['fail'] = (failure, what, limit) => {
-    const way =
-      transport.proxy === undefined || failure instanceof ProxyError
-        ? ''
-        : ` through the proxy ${transport.proxy}`;
-    return buildFailureError(failure, `${what}${way}`, limit);
-  };
-
-  /** Resolves with a successful answer, whose body is still to be read. */
-  const send = (
-    request: Omit<WireRequest, 'signal' | 'hold'>,
-    limit: TimeLimit,
-    retry = true,
-  ): Promise<WireAnswer> => {
-    const { method, path, isWatch } = request;
-    const attempt = async (): Promise<Attempt<WireAnswer>> => {
-      let response: WireAnswer;
-      try {
-        response = await observed(method, () =>
-          transport.open({ ...request, signal: limit.signal, hold: limit.hold }),
-        );
-      } catch (failure) {
-        return { failure, waitSeconds: retry ? waitAfterFailure(method, failure) : undefined };
-      }
-      const { statusCode: code = 0, headers } = response;
-      if (isWatch ? code === 200 : code >= 200 && code <= 299) return { value: response };
-      const isAsked = retry && parseRetryAfter(headers, clock.now()) !== undefined;
-      const answer = await readAnswer(response, maximumResponseBytes).catch((failure: unknown) => {
-        // An overloaded gateway may not finish its page, and the head says all that a retry needs.
-        if (isAsked && !closing.signal.aborted) return { code, headers, text: '' };
-        throw failure;
-      });
-      const failure = buildResponseError(answer, describeRequest(method, path), clock.now());
-      return {
-        failure,
-        waitSeconds: isAsked ? waitAfterAnswer(code, failure.retryAfterSeconds) : undefined,
-      };
-    };
-    return withRetries(attempt, { clock, limit, closing: closing.signal });
-  };
-
-  return {
-    json: async ({
-      method,
-      path,
-      contentType,
-      accept,
-      body,
-      retry,
-      signal,
-      timeoutMilliseconds = defaultTimeoutMilliseconds,
-    }) => {
-      const what = describeRequest(method, path);
-      const limit = startTimeLimit(clock, timeoutMilliseconds, signal);
-      try {
-        const text = serialize(body, what);
-        const headers = {
-          ...common,
-          ...(accept !== undefined && { Accept: accept }),
-          ...(text !== undefined && {
-            'Content-Type': contentType ?? 'application/json',
-            'Content-Length': String(Buffer.byteLength(text)),
-          }),
-        };
-        const response = await send({ method, path, headers, body: text }, limit, retry);
-        return parse(await readAnswer(response, maximumResponseBytes), what);
-      } catch (failure) {
-        throw fail(failure, what, limit);
-      } finally {
-        limit.release();
-      }
-    },
-    stream: (path, limit, retry) =>
-      send({ method: 'GET', path, headers: common, isWatch: true }, limit, retry),
-    fail,
-    maximumResponseBytes,
-    close: () => {
-      closing.abort();
-      transport.close();
-    },
-  };
-};
+}

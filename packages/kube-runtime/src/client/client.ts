@@ -4,7 +4,7 @@ import { refuseMisspeltOptions } from '../process/demand-options.js';
 import type { KubeConfigShape } from './access/kube-config.js';
 import { type KubeconfigSource, openAccess } from './access/open-access.js';
 import type { ServerOptions } from './access/server.js';
-import { createCaller, defaultTimeoutMilliseconds, type RequestFacts } from './call.js';
+import { Caller, defaultTimeoutMilliseconds, type RequestFacts } from './call.js';
 import { clientError, unusableConfig } from './error.js';
 import { type KubeFetch, transportThrough } from './fetch-transport.js';
 import { lines } from './lines.js';
@@ -142,7 +142,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
     access === undefined
       ? transportThrough(send)
       : createTransport(access, { maximumRequestsInFlight, env });
-  const caller = createCaller(transport, { ...options, clock });
+  const caller = new Caller(transport, { ...options, clock });
 
   function writeQuery(write: WriteOptions) {
     checkRequest(write);
@@ -205,7 +205,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
           yield parseWatchEvent<T>(resource, line);
         }
       } catch (failure) {
-        throw caller.fail(failure, `watch of ${resource.plural}`, limit);
+        throw caller.toKubeError(failure, `watch of ${resource.plural}`, limit);
       } finally {
         limit.release();
       }
