@@ -32,7 +32,7 @@ export interface CallerOptions {
   readonly clock: Clock;
 }
 
-export interface Call extends CallOptions {
+interface Call extends CallOptions {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly path: string;
   readonly contentType?: string;

@@ -1,18 +1,14 @@
 import { type Clock, systemClock } from '../clock/clock.js';
-import { startTimeLimit } from '../clock/time-limit.js';
 import { refuseMisspeltOptions } from '../process/demand-options.js';
 import type { KubeConfigShape } from './access/kube-config.js';
 import { type KubeconfigSource, openAccess } from './access/open-access.js';
 import type { ServerOptions } from './access/server.js';
-import { Caller, defaultTimeoutMilliseconds, type RequestFacts } from './call.js';
-import { clientError, unusableConfig } from './error.js';
+import { Caller, type RequestFacts } from './call.js';
+import { unusableConfig } from './error.js';
 import { type KubeFetch, transportThrough } from './fetch-transport.js';
-import { lines } from './lines.js';
-import { collectionPath, creationPath, objectPath, withQuery } from './path.js';
-import type { KubeClient, KubeObject, Resource, WriteOptions } from './port.js';
+import type { KubeClient } from './port.js';
 import { createTransport } from './transport.js';
-import { parseWatchEvent, isKubeObject, withKind } from './watch.js';
-import { patchBody, patchTypes, wholeObject } from './written.js';
+import { Verbs } from './verbs.js';
 
 /** How `createKubeClient` finds its server and credentials, and the limits of its requests. */
 export interface KubeClientOptions {
@@ -62,45 +58,6 @@ export interface ClosableKubeClient extends KubeClient {
   close(): Promise<void>;
 }
 
-const pods: Resource = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true };
-
-/** https://kubernetes.io/docs/reference/using-api/api-concepts/#metadata-only-fetches */
-const metadataOrWhole =
-  'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
-
-/** The options of all requests. */
-const requestOptionNames = [
-  'signal',
-  'timeoutMilliseconds',
-  'namespace',
-  'labelSelector',
-  'fieldSelector',
-  'limit',
-  'continue',
-  'resourceVersion',
-  'resourceVersionMatch',
-  'metadataOnly',
-  'timeoutSeconds',
-  'idleMilliseconds',
-  'retry',
-  'fieldManager',
-  'dryRun',
-  'fieldValidation',
-  'subresource',
-  'preconditions',
-  'gracePeriodSeconds',
-  'propagationPolicy',
-  'uid',
-];
-
-const checkRequest = (options: object | undefined): void =>
-  refuseMisspeltOptions('KubeClient', options, requestOptionNames);
-
-/** A watch that names no end gets one: a half-open connection must not stay unnoticed forever. */
-const defaultWatchSeconds = 600;
-/** The server ends the watch first; this much later, the client considers the connection dead. */
-const watchGraceMilliseconds = 15_000;
-
 const optionNames: readonly (keyof KubeClientOptions)[] = [
   'kubeconfig',
   'context',
@@ -144,204 +101,20 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       : createTransport(access, { maximumRequestsInFlight, env });
   const caller = new Caller(transport, { ...options, clock });
 
-  function writeQuery(write: WriteOptions) {
-    checkRequest(write);
-    const { fieldManager = options.fieldManager, dryRun, fieldValidation } = write;
-    return { fieldManager, dryRun: dryRun ? 'All' : undefined, fieldValidation };
-  }
-
+  const verbs = new Verbs(caller, clock, options);
+  // A plain object of functions, so that users can spread and destructure it.
   return {
     contextNamespace: access?.namespace,
-
-    get: async <T extends KubeObject>(
-      ...[resource, reference, call]: Parameters<KubeClient['get']>
-    ) =>
-      (await caller.json({ ...call, method: 'GET', path: objectPath(resource, reference) })) as T,
-
-    list: async <T extends KubeObject>(
-      ...[
-        resource,
-        { namespace, signal, timeoutMilliseconds, metadataOnly, ...query } = {},
-      ]: Parameters<KubeClient['list']>
-    ) => {
-      checkRequest(query);
-      const path = withQuery(collectionPath(resource, namespace), { ...query });
-      const accept = metadataOnly === true ? metadataOrWhole : undefined;
-      const { metadata, items } = (await caller.json({
-        signal,
-        timeoutMilliseconds,
-        method: 'GET',
-        path,
-        accept,
-      })) as ListAnswer;
-      return {
-        items: readListItems<T>(resource, items),
-        resourceVersion: metadata?.resourceVersion ?? '',
-        ...(metadata?.continue && { continue: metadata.continue }),
-      };
-    },
-
-    async *watch<T extends KubeObject>(...[resource, watch = {}]: Parameters<KubeClient['watch']>) {
-      checkRequest(watch);
-      const { namespace, signal, timeoutMilliseconds, retry, ...rest } = watch;
-      const { timeoutSeconds = defaultWatchSeconds, idleMilliseconds = Infinity, ...query } = rest;
-      // An answer's head comes at once, even when there is nothing to tell yet.
-      const limit = startTimeLimit(clock, defaultTimeoutMilliseconds, signal);
-      try {
-        const path = withQuery(collectionPath(resource, namespace), {
-          ...query,
-          watch: 'true',
-          allowWatchBookmarks: 'true',
-          timeoutSeconds,
-        });
-        const response = await caller.stream(path, limit, retry);
-        const end =
-          clock.monotonic() +
-          (timeoutMilliseconds ?? timeoutSeconds * 1000 + watchGraceMilliseconds);
-        const restart = () => limit.restart(Math.min(end - clock.monotonic(), idleMilliseconds));
-        restart();
-        for await (const line of lines(response, caller.maximumResponseBytes)) {
-          restart();
-          yield parseWatchEvent<T>(resource, line);
-        }
-      } catch (failure) {
-        throw caller.toKubeError(failure, `watch of ${resource.plural}`, limit);
-      } finally {
-        limit.release();
-      }
-    },
-
-    create: async (resource, object, { signal, timeoutMilliseconds, ...write } = {}) => {
-      // The server requires apiVersion and kind, which the resource provides.
-      const body = wholeObject(resource, object);
-      const path = withQuery(creationPath(resource, object.metadata?.namespace), writeQuery(write));
-      return (await caller.json({
-        signal,
-        timeoutMilliseconds,
-        method: 'POST',
-        path,
-        body,
-      })) as typeof object;
-    },
-
-    replace: async (
-      resource,
-      object,
-      { signal, timeoutMilliseconds, subresource, ...write } = {},
-    ) => {
-      const body = wholeObject(resource, object);
-      const { name = '', namespace } = object.metadata ?? {};
-      const path = withQuery(
-        objectPath(resource, { name, namespace }, subresource),
-        writeQuery(write),
-      );
-      return (await caller.json({
-        signal,
-        timeoutMilliseconds,
-        method: 'PUT',
-        path,
-        body,
-      })) as typeof object;
-    },
-
-    patch: async <T extends KubeObject>(
-      ...[
-        resource,
-        reference,
-        patch,
-        { signal, timeoutMilliseconds, subresource, ...write } = {},
-      ]: Parameters<KubeClient['patch']>
-    ) => {
-      const body = patchBody(resource, patch);
-      const force = patch.type === 'apply' && patch.force === true ? 'true' : undefined;
-      const path = withQuery(objectPath(resource, reference, subresource), {
-        ...writeQuery(write),
-        force,
-      });
-      return (await caller.json({
-        signal,
-        timeoutMilliseconds,
-        method: 'PATCH',
-        path,
-        contentType: patchTypes[patch.type],
-        body,
-      })) as T;
-    },
-
-    delete: async (resource, reference, call = {}) => {
-      checkRequest(call);
-      const { signal, timeoutMilliseconds, dryRun } = call;
-      const { preconditions, gracePeriodSeconds, propagationPolicy } = call;
-      const path = withQuery(objectPath(resource, reference), {
-        dryRun: dryRun ? 'All' : undefined,
-      });
-      const body = {
-        apiVersion: 'v1',
-        kind: 'DeleteOptions',
-        preconditions,
-        gracePeriodSeconds,
-        propagationPolicy,
-        ...(dryRun && { dryRun: ['All'] }),
-      };
-      await caller.json({ signal, timeoutMilliseconds, method: 'DELETE', path, body });
-    },
-
-    evict: async (reference, call = {}) => {
-      checkRequest(call);
-      const { signal, timeoutMilliseconds, uid, gracePeriodSeconds, dryRun } = call;
-      const path = withQuery(objectPath(pods, reference, 'eviction'), {
-        dryRun: dryRun ? 'All' : undefined,
-      });
-      const deleteOptions = {
-        ...(gracePeriodSeconds !== undefined && { gracePeriodSeconds }),
-        ...(uid !== undefined && { preconditions: { uid } }),
-      };
-      const metadata = { name: reference.name, namespace: reference.namespace };
-      await caller.json({
-        signal,
-        timeoutMilliseconds,
-        method: 'POST',
-        path,
-        body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata, deleteOptions },
-        // A budget refuses with 429 too, and by the time it allows the eviction, the node may be on
-        // hold.
-        retry: false,
-      });
-    },
-
-    bind: async (reference, nodeName, { signal, timeoutMilliseconds, ...write } = {}) => {
-      const path = withQuery(objectPath(pods, reference, 'binding'), writeQuery(write));
-      const metadata = { name: reference.name, namespace: reference.namespace };
-      const target = { apiVersion: 'v1', kind: 'Node', name: nodeName };
-      await caller.json({
-        signal,
-        timeoutMilliseconds,
-        method: 'POST',
-        path,
-        body: { apiVersion: 'v1', kind: 'Binding', metadata, target },
-      });
-    },
-
-    version: async (call) => caller.json({ ...call, method: 'GET', path: '/version' }),
-
+    get: (...args) => verbs.get(...args),
+    list: (...args) => verbs.list(...args),
+    watch: (...args) => verbs.watch(...args),
+    create: (...args) => verbs.create(...args),
+    replace: (...args) => verbs.replace(...args),
+    patch: (...args) => verbs.patch(...args),
+    delete: (...args) => verbs.delete(...args),
+    evict: (...args) => verbs.evict(...args),
+    bind: (...args) => verbs.bind(...args),
+    version: (...args) => verbs.version(...args),
     close: async () => caller.close(),
   };
 };
-
-/** Go writes an empty list as null. */
-const readListItems = <T extends KubeObject>(resource: Resource, items: unknown): readonly T[] => {
-  if (items === null || items === undefined) return [];
-  const list: readonly unknown[] = Array.isArray(items) ? items : [null];
-  return list.map((item) => {
-    if (isKubeObject(item)) return withKind(resource, item as T);
-    throw clientError(
-      'ClientResponse',
-      `the list of ${resource.plural} contains an item that is not an object`,
-    );
-  });
-};
-
-interface ListAnswer {
-  readonly metadata?: { readonly resourceVersion?: string; readonly continue?: string };
-  readonly items?: unknown;
-}
