@@ -6,8 +6,8 @@ import type { ServerOptions } from './access/server.js';
 import { Caller, type RequestFacts } from './call.js';
 import { unusableConfig } from './error.js';
 import { type KubeFetch, transportThrough } from './fetch-transport.js';
+import { HttpTransport } from './http-transport.js';
 import type { KubeClient } from './port.js';
-import { createTransport } from './transport.js';
 import { Verbs } from './verbs.js';
 
 /** How `createKubeClient` finds its server and credentials, and the limits of its requests. */
@@ -98,7 +98,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
   const transport =
     access === undefined
       ? transportThrough(send)
-      : createTransport(access, { maximumRequestsInFlight, env });
+      : new HttpTransport(access, { maximumRequestsInFlight, env });
   const caller = new Caller(transport, { ...options, clock });
 
   const verbs = new Verbs(caller, clock, options);

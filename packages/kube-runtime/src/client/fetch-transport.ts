@@ -1,6 +1,6 @@
-import { onAbort } from '../clock/on-abort.js';
+import { onAbort, untilAborted } from '../clock/on-abort.js';
 import { clientError, unusableConfig } from './error.js';
-import { closed, type Transport, untilAborted } from './transport.js';
+import { closedError, type Transport } from './transport.js';
 
 /**
  * Sends one request to an API server, adding its address and the credentials. `path` starts with
@@ -58,7 +58,7 @@ export const transportThrough = (send: KubeFetch | undefined): Transport => {
       body,
       signal: limit,
     }) => {
-      if (isClosed) throw closed();
+      if (isClosed) throw closedError();
       const request = new AbortController();
       const { signal } = request;
       const stopListening = onAbort(limit, () => request.abort());
@@ -70,7 +70,7 @@ export const transportThrough = (send: KubeFetch | undefined): Transport => {
       running.add(end);
       const fail = (failure: unknown): never => {
         end();
-        throw isClosed ? closed() : failure;
+        throw isClosed ? closedError() : failure;
       };
       const sent = async (): Promise<FetchAnswer> => {
         signal.throwIfAborted();

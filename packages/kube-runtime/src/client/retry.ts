@@ -2,7 +2,7 @@ import type { Clock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
 import type { TimeLimit } from '../clock/time-limit.js';
-import { closed, isConnectionLost } from './transport.js';
+import { closedError, isConnectionLost } from './transport.js';
 
 const mostRetries = 10;
 
@@ -47,7 +47,7 @@ export const withRetries = async <T>(
     );
     await sleep(clock, wait, waiting.signal);
     for (const stopListening of listeners) stopListening();
-    if (closing.aborted) throw closed();
+    if (closing.aborted) throw closedError();
     limit.signal.throwIfAborted();
   }
 };
