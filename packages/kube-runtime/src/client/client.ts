@@ -5,7 +5,7 @@ import { type KubeconfigSource, openAccess } from './access/open-access.js';
 import type { ServerOptions } from './access/server.js';
 import { Caller, type RequestFacts } from './call.js';
 import { unusableConfig } from './error.js';
-import { type KubeFetch, transportThrough } from './fetch-transport.js';
+import { FetchTransport, type KubeFetch } from './fetch-transport.js';
 import { HttpTransport } from './http-transport.js';
 import type { KubeClient } from './port.js';
 import { Verbs } from './verbs.js';
@@ -97,7 +97,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
   const access = send === undefined ? await openAccess({ ...options, env }) : undefined;
   const transport =
     access === undefined
-      ? transportThrough(send)
+      ? new FetchTransport(send)
       : new HttpTransport(access, { maximumRequestsInFlight, env });
   const caller = new Caller(transport, { ...options, clock });
 

@@ -1,6 +1,7 @@
 import { onAbort, untilAborted } from '../clock/on-abort.js';
+import type { WireAnswer } from './answer.js';
 import { clientError, unusableConfig } from './error.js';
-import { closedError, type Transport } from './transport.js';
+import { closedError, type Transport, type WireRequest } from './transport.js';
 
 /**
  * Sends one request to an API server, adding its address and the credentials. `path` starts with
@@ -28,6 +29,86 @@ export type KubeFetch = (
 
 type FetchAnswer = Awaited<ReturnType<KubeFetch>>;
 
+interface RunningRequest {
+  /** Its signal is the one that the `KubeFetch` gets. */
+  readonly controller: AbortController;
+  /** Removes the listener from the signal of the time limit. */
+  readonly stopListening: () => void;
+}
+
+/** HTTP through the caller's own client. */
+export class FetchTransport implements Transport {
+  readonly host = '';
+  private readonly send: KubeFetch;
+  /** The requests whose body has not been read to its end. */
+  private readonly running = new Set<RunningRequest>();
+  private isClosed = false;
+
+  constructor(send: KubeFetch | undefined) {
+    if (typeof send !== 'function') throw unusableConfig('fetch must be a function');
+    this.send = send;
+  }
+
+  async open(wire: WireRequest): Promise<WireAnswer> {
+    if (this.isClosed) throw closedError();
+    const controller = new AbortController();
+    const request = { controller, stopListening: onAbort(wire.signal, () => controller.abort()) };
+    this.running.add(request);
+    const answer = await fetchAnswer(this.send, wire, controller.signal).catch((failure: unknown) =>
+      this.fail(request, failure),
+    );
+    return {
+      statusCode: answer.status,
+      headers: Object.fromEntries(
+        usedHeaders.map((name) => [name, answer.headers?.get?.(name) ?? undefined]),
+      ),
+      [Symbol.asyncIterator]: () => this.readBody(request, answer),
+    };
+  }
+
+  close(): void {
+    this.isClosed = true;
+    for (const request of this.running) this.end(request);
+  }
+
+  private async *readBody(request: RunningRequest, answer: FetchAnswer): AsyncGenerator<Buffer> {
+    try {
+      yield* readChunks(answer, request.controller.signal);
+    } catch (failure) {
+      this.fail(request, failure);
+    } finally {
+      this.end(request);
+    }
+  }
+
+  private fail(request: RunningRequest, failure: unknown): never {
+    this.end(request);
+    throw this.isClosed ? closedError() : failure;
+  }
+
+  private end(request: RunningRequest): void {
+    this.running.delete(request);
+    request.stopListening();
+    request.controller.abort();
+  }
+}
+
+const usedHeaders = ['date', 'retry-after', 'warning'];
+
+async function fetchAnswer(
+  send: KubeFetch,
+  wire: WireRequest,
+  signal: AbortSignal,
+): Promise<FetchAnswer> {
+  signal.throwIfAborted();
+  const { method, path, body } = wire;
+  const { 'Content-Length': _, ...headers } = wire.headers;
+  const sent = send(path, { method, headers, signal, ...(body !== undefined && { body }) });
+  const answer = await untilAborted(Promise.resolve(sent), signal);
+  if (typeof answer?.status === 'number' && typeof answer.text === 'function') return answer;
+  throw clientError('ClientResponse', 'the fetch function must resolve to a Response');
+}
+
 const isStream = (body: unknown): body is AsyncIterable<Uint8Array> =>
   typeof body === 'object' && body !== null && Symbol.asyncIterator in body;
 
@@ -41,71 +122,3 @@ async function* readChunks(answer: FetchAnswer, signal: AbortSignal): AsyncGener
     yield Buffer.from(value);
   }
 }
-
-/** HTTP through the caller's own client. */
-export const transportThrough = (send: KubeFetch | undefined): Transport => {
-  if (typeof send !== 'function') {
-    throw unusableConfig('fetch must be a function');
-  }
-  const running = new Set<() => void>();
-  let isClosed = false;
-  return {
-    host: '',
-    open: async ({
-      method,
-      path,
-      headers: { 'Content-Length': _, ...headers },
-      body,
-      signal: limit,
-    }) => {
-      if (isClosed) throw closedError();
-      const request = new AbortController();
-      const { signal } = request;
-      const stopListening = onAbort(limit, () => request.abort());
-      const end = (): void => {
-        running.delete(end);
-        stopListening();
-        request.abort();
-      };
-      running.add(end);
-      const fail = (failure: unknown): never => {
-        end();
-        throw isClosed ? closedError() : failure;
-      };
-      const sent = async (): Promise<FetchAnswer> => {
-        signal.throwIfAborted();
-        const answer = await untilAborted(
-          Promise.resolve(
-            send(path, { method, headers, signal, ...(body !== undefined && { body }) }),
-          ),
-          signal,
-        );
-        if (typeof answer?.status === 'number' && typeof answer.text === 'function') return answer;
-        throw clientError('ClientResponse', 'the fetch function must resolve to a Response');
-      };
-      const answer = await sent().catch(fail);
-      return {
-        statusCode: answer.status,
-        headers: Object.fromEntries(
-          ['date', 'retry-after', 'warning'].map((name) => [
-            name,
-            answer.headers?.get?.(name) ?? undefined,
-          ]),
-        ),
-        async *[Symbol.asyncIterator]() {
-          try {
-            yield* readChunks(answer, signal);
-          } catch (failure) {
-            fail(failure);
-          } finally {
-            end();
-          }
-        },
-      };
-    },
-    close: () => {
-      isClosed = true;
-      for (const end of running) end();
-    },
-  };
-};
