@@ -1,12 +1,10 @@
-import { spawn } from 'node:child_process';
-import { type Clock, systemClock } from '../../clock/clock.js';
+// Runs the credential plugin of a kubeconfig as a child process.
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import type { Readable } from 'node:stream';
+import { systemClock } from '../../clock/clock.js';
 import { onAbort } from '../../clock/on-abort.js';
-import { sleep } from '../../clock/sleep.js';
-import { decodeText, TextError } from '../../text/decode-text.js';
 import { clientError, type KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
-import type { Credentials } from './access.js';
-import { firstDocument } from './document.js';
 
 /** A kubeconfig's `exec` block. */
 export interface ExecPlugin {
@@ -21,221 +19,108 @@ export interface ExecPlugin {
   readonly installHint?: string;
 }
 
-export interface ExecCredential {
-  readonly token?: string;
-  readonly certificate?: string;
-  readonly key?: string;
-}
-
-export interface ExecCredentialSource {
-  credential(request: { readonly rejected: boolean }): Promise<ExecCredential>;
-  /** Stops a running plugin. The next call starts a new one. */
-  abandon(): void;
-}
-
-/**
- * Used until shortly before it expires, so that no request leaves with a credential that dies on
- * the way.
- */
-const expiryMarginMilliseconds = 30_000;
 /** If no user is there to answer a prompt, a plugin that shows one would wait forever. */
 const runLimitMilliseconds = 60_000;
-const retryMilliseconds = 1000;
-const longestOutput = 1024 * 1024;
+const maximumOutputBytes = 1024 * 1024;
 
 /** Whether a user may be logging in, for example in a browser. If so, there is no time limit. */
 export const isAttended = ({ interactiveMode }: ExecPlugin): boolean =>
   interactiveMode !== 'Never' &&
   [process.stdin, process.stdout, process.stderr].some(({ isTTY }) => isTTY === true);
 
-/** Adds what a plugin returned to the credentials of a request. */
-export const withExecCredential = (
-  { headers, tls }: Credentials,
-  { token, certificate, key }: ExecCredential = {},
-): Credentials => ({
-  headers: { ...headers, ...(token !== undefined && { Authorization: `Bearer ${token}` }) },
-  tls: {
-    ...tls,
-    ...(certificate !== undefined && { cert: certificate }),
-    ...(key !== undefined && { key }),
-  },
-});
-
-const failed = (message: string): KubeError => clientError('ClientCredentials', message);
+/** `problem` must not quote the plugin's output, which may hold the credential. */
+export const pluginError = ({ command }: ExecPlugin, problem: string): KubeError =>
+  clientError('ClientCredentials', `the credential plugin ${command} ${problem}`);
 
 /**
- * Runs a credential plugin when its last credential is about to expire or was rejected, and never
- * twice at once. Its output stays out of every message: it may hold the credential. What it writes
- * to standard error reaches the user.
- *
- * @param cluster what the plugin learns of the cluster if it asks for it; called for each run.
+ * Resolves with the plugin's standard output. What it writes to standard error reaches the user.
+ * It is killed if the signal aborts, its time runs out, or it prints too much.
  */
-export const createExecCredentialSource = (
-  plugin: ExecPlugin,
-  cluster: () => Promise<object>,
-  environment: Environment,
-  clock: Clock = systemClock,
-): ExecCredentialSource => {
-  let current: { readonly credential: ExecCredential; readonly expires: number } | undefined;
-  let running: Promise<ExecCredential> | undefined;
-  let stopping = new AbortController();
-  const start = async (signal: AbortSignal): Promise<Buffer> =>
-    run(
-      plugin,
-      plugin.provideClusterInfo === true ? await cluster() : undefined,
-      environment,
-      clock,
-      signal,
-    );
-  const renew = async (): Promise<ExecCredential> => {
-    const { signal } = stopping;
-    const attempt = async () => read(await start(signal), plugin.command ?? '');
-    current = await attempt().catch(async (error: unknown) => {
-      // A plugin that has worked before is set up correctly, so its own server was probably
-      // unavailable for a moment.
-      if (current === undefined) throw error;
-      await sleep(clock, retryMilliseconds, signal);
-      return attempt();
-    });
-    return current.credential;
-  };
-  return {
-    credential: ({ rejected }) => {
-      if (running !== undefined) return running;
-      if (
-        current !== undefined &&
-        !rejected &&
-        clock.now() < current.expires - expiryMarginMilliseconds
-      ) {
-        return Promise.resolve(current.credential);
-      }
-      const mine = renew().finally(() => {
-        if (running === mine) running = undefined;
-      });
-      running = mine;
-      return mine;
-    },
-    abandon: () => {
-      stopping.abort();
-      stopping = new AbortController();
-      running = undefined;
-    },
-  };
-};
-
-const read = (
-  output: Buffer,
-  command: string,
-): { readonly credential: ExecCredential; readonly expires: number } => {
-  let status:
-    | {
-        token?: unknown;
-        clientCertificateData?: unknown;
-        clientKeyData?: unknown;
-        expirationTimestamp?: unknown;
-      }
-    | undefined;
-  try {
-    const answer = firstDocument(decodeText(output));
-    status = (answer as { status?: typeof status } | null | undefined)?.status;
-  } catch (error) {
-    if (error instanceof TextError) {
-      throw failed(`the credential plugin ${command} returned no text: ${error.reason}`);
-    }
-    throw failed(`the credential plugin ${command} returned neither JSON nor YAML`);
-  }
-  const text = (value: unknown) => (typeof value === 'string' && value !== '' ? value : undefined);
-  const token = text(status?.token);
-  const certificate = text(status?.clientCertificateData);
-  const key = text(status?.clientKeyData);
-  if (token === undefined && (certificate === undefined || key === undefined)) {
-    throw failed(`the credential plugin ${command} returned no credential`);
-  }
-  const expires = Date.parse(text(status?.expirationTimestamp) ?? '');
-  return {
-    credential: {
-      ...(token !== undefined && { token }),
-      ...(certificate !== undefined && { certificate }),
-      ...(key !== undefined && { key }),
-    },
-    expires: Number.isNaN(expires) ? Infinity : expires,
-  };
-};
-
-const run = (
+export const runPlugin = (
   plugin: ExecPlugin,
   cluster: object | undefined,
   environment: Environment,
-  clock: Clock,
   signal: AbortSignal,
 ): Promise<Buffer> =>
   new Promise((resolve, reject) => {
-    const {
-      command,
-      args,
-      env,
-      apiVersion = 'client.authentication.k8s.io/v1',
-      interactiveMode,
-      installHint,
-    } = plugin;
-    if (command === undefined || command === '') {
-      return reject(failed('the kubeconfig has no command for its credential plugin'));
-    }
-    if (signal.aborted) return reject(failed(`the credential plugin ${command} was stopped`));
-    const interactive = interactiveMode !== 'Never' && process.stdin.isTTY === true;
-    if (interactiveMode === 'Always' && !interactive) {
-      return reject(
-        failed(
-          `the credential plugin ${command} is interactive: run the command in a terminal without redirecting its input`,
-        ),
-      );
-    }
-    const spec = { interactive, ...(cluster !== undefined && { cluster }) };
-    const child = spawn(command, [...(args ?? [])], {
-      env: {
-        ...process.env,
-        ...environment,
-        ...Object.fromEntries((env ?? []).map(({ name, value }) => [name, value ?? ''])),
-        KUBERNETES_EXEC_INFO: JSON.stringify({ apiVersion, kind: 'ExecCredential', spec }),
-      },
-      stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
-    });
+    const child = spawnPlugin(plugin, cluster, environment, signal);
+    const abort = (problem: string): void => {
+      release();
+      kill(child);
+      reject(pluginError(plugin, problem));
+    };
     // Not spawn's own timeout: its timer outlives a child that never started.
-    const limit = isAttended(plugin)
+    const timer = isAttended(plugin)
       ? undefined
-      : clock.startTimer(runLimitMilliseconds, () => end('did not answer in time'));
-    const stopListening = onAbort(signal, () => end('was stopped'));
-    const release = () => {
-      limit?.cancel();
+      : systemClock.startTimer(runLimitMilliseconds, () => abort('did not answer in time'));
+    const stopListening = onAbort(signal, () => abort('was stopped'));
+    const release = (): void => {
+      timer?.cancel();
       stopListening();
     };
-    // What the plugin started may hold its output open after it, and would keep this process alive.
-    const end = (why: string) => {
+
+    const chunks = collectOutput(child, () => abort('printed too much output'));
+    child.on('error', ({ code }: NodeJS.ErrnoException) => {
       release();
-      child.kill('SIGKILL');
-      child.stdout.destroy();
-      child.unref();
-      reject(failed(`the credential plugin ${command} ${why}`));
-    };
-    const chunks: Buffer[] = [];
-    let size = 0;
-    child.stdout.on('data', (chunk: Buffer) => {
-      size += chunk.length;
-      if (size > longestOutput) end('printed too much output');
-      else chunks.push(chunk);
+      const { installHint = '' } = plugin;
+      const hint = installHint === '' ? '' : `. ${installHint}`;
+      reject(pluginError(plugin, `did not start: ${code ?? 'unknown'}${hint}`));
     });
-    child.on('error', (failure) => {
+    child.on('close', (exitCode, exitSignal) => {
       release();
-      const hint = installHint === undefined || installHint === '' ? '' : `. ${installHint}`;
-      reject(
-        failed(
-          `the credential plugin ${command} did not start: ${(failure as { code?: string }).code ?? 'unknown'}${hint}`,
-        ),
-      );
-    });
-    child.on('close', (code, signal) => {
-      release();
-      if (code === 0) resolve(Buffer.concat(chunks));
-      else reject(failed(`the credential plugin ${command} ended with ${signal ?? code}`));
+      if (exitCode === 0) resolve(Buffer.concat(chunks));
+      else reject(pluginError(plugin, `ended with ${exitSignal ?? exitCode}`));
     });
   });
+
+type PluginProcess = ChildProcessByStdio<null, Readable, null>;
+
+function spawnPlugin(
+  plugin: ExecPlugin,
+  cluster: object | undefined,
+  environment: Environment,
+  signal: AbortSignal,
+): PluginProcess {
+  const { command, args, env, apiVersion = 'client.authentication.k8s.io/v1' } = plugin;
+  if (command === undefined || command === '') {
+    throw clientError(
+      'ClientCredentials',
+      'the kubeconfig has no command for its credential plugin',
+    );
+  }
+  if (signal.aborted) throw pluginError(plugin, 'was stopped');
+  const interactive = plugin.interactiveMode !== 'Never' && process.stdin.isTTY === true;
+  if (plugin.interactiveMode === 'Always' && !interactive) {
+    const problem = 'is interactive: run the command in a terminal without redirecting its input';
+    throw pluginError(plugin, problem);
+  }
+  const spec = { interactive, ...(cluster !== undefined && { cluster }) };
+  return spawn(command, [...(args ?? [])], {
+    env: {
+      ...process.env,
+      ...environment,
+      ...Object.fromEntries((env ?? []).map(({ name, value }) => [name, value ?? ''])),
+      KUBERNETES_EXEC_INFO: JSON.stringify({ apiVersion, kind: 'ExecCredential', spec }),
+    },
+    stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
+  });
+}
+
+/** Returns a list that grows as the output arrives. */
+function collectOutput(child: PluginProcess, onTooMuch: () => void): readonly Buffer[] {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  child.stdout.on('data', (chunk: Buffer) => {
+    size += chunk.length;
+    if (size > maximumOutputBytes) onTooMuch();
+    else chunks.push(chunk);
+  });
+  return chunks;
+}
+
+function kill(child: PluginProcess): void {
+  child.kill('SIGKILL');
+  // What the plugin started may hold its output open after it, and would keep this process alive.
+  child.stdout.destroy();
+  child.unref();
+}

@@ -1,14 +1,11 @@
-import { clientError, unusableConfig, KubeError } from '../error.js';
+import { clientError, KubeError, unusableConfig } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access, Credentials, TlsFacts } from './access.js';
 import { readClusterInfo, type DescribedCluster } from './cluster-info.js';
-import {
-  createExecCredentialSource,
-  type ExecPlugin,
-  isAttended,
-  withExecCredential,
-} from './exec-plugin.js';
+import { ExecCredentialSource, withExecCredential } from './exec-credential.js';
+import { type ExecPlugin, isAttended } from './exec-plugin.js';
 import { serverUrl } from './server.js';
+import { SingleFlight } from './single-flight.js';
 
 /**
  * The part of a `KubeConfig` of `@kubernetes/client-node` that this package uses. It is the same in
@@ -27,6 +24,7 @@ export interface KubeConfigShape {
   applyToHTTPSOptions(options: object): Promise<void>;
 }
 
+/** The request options that `applyToHTTPSOptions` fills in. */
 interface Applied extends TlsFacts {
   headers?: Record<string, string | readonly string[]>;
   auth?: string;
@@ -40,10 +38,9 @@ const pickTlsFacts = ({ ca, cert, key, servername, rejectUnauthorized }: Applied
   ...(rejectUnauthorized !== undefined && { rejectUnauthorized }),
 });
 
-const basic = (auth: string | undefined): Credentials['headers'] =>
+const basicAuthHeader = (auth: string | undefined): Credentials['headers'] =>
   auth === undefined ? {} : { Authorization: `Basic ${Buffer.from(auth).toString('base64')}` };
 
-/** Is this an object that applies a kubeconfig's credentials? */
 export const isKubeConfigShape = (value: unknown): value is KubeConfigShape =>
   typeof value === 'object' &&
   value !== null &&
@@ -64,9 +61,9 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environmen
   const plugin = (config.getCurrentUser()?.exec ?? undefined) as ExecPlugin | undefined;
   const exec =
     plugin &&
-    createExecCredentialSource(plugin, () => readClusterInfo(toDescribedCluster(cluster)), env);
+    new ExecCredentialSource(plugin, () => readClusterInfo(toDescribedCluster(cluster)), env);
   const source = exec === undefined ? config : withoutExec(config);
-  let running: Promise<Credentials> | undefined;
+  const applying = new SingleFlight<Credentials>();
 
   const apply = async (rejected: boolean): Promise<Credentials> => {
     const applied: Applied = { headers: {} };
@@ -75,7 +72,10 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environmen
       source.applyToHTTPSOptions(applied),
     ]);
     return withExecCredential(
-      { headers: { ...applied.headers, ...basic(applied.auth) }, tls: pickTlsFacts(applied) },
+      {
+        headers: { ...applied.headers, ...basicAuthHeader(applied.auth) },
+        tls: pickTlsFacts(applied),
+      },
       credential,
     );
   };
@@ -84,16 +84,9 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environmen
     server: serverUrl(cluster.server, cluster.skipTLSVerify === true),
     proxyUrl: cluster.proxyUrl,
     isAttended: plugin !== undefined && isAttended(plugin),
-    credentials: ({ rejected }) => {
-      if (running !== undefined) return running;
-      const mine = asCredentialError(apply(rejected)).finally(() => {
-        if (running === mine) running = undefined;
-      });
-      running = mine;
-      return mine;
-    },
+    credentials: ({ rejected }) => applying.run(() => asCredentialError(apply(rejected))),
     abandon: () => {
-      running = undefined;
+      applying.forget();
       exec?.abandon();
     },
   };

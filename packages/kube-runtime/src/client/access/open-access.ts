@@ -4,7 +4,8 @@ import { clientError, unusableConfig } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
 import { readClusterInfo } from './cluster-info.js';
-import { createExecCredentialSource, isAttended, withExecCredential } from './exec-plugin.js';
+import { ExecCredentialSource, withExecCredential } from './exec-credential.js';
+import { isAttended } from './exec-plugin.js';
 import { inClusterServer } from './in-cluster.js';
 import {
   accessThroughKubeConfig,
@@ -100,7 +101,7 @@ const accessToTarget = async (target: KubeconfigTarget, env: Environment): Promi
     namespace: target.context.namespace,
   };
   if (user.exec !== undefined) {
-    const plugin = createExecCredentialSource(user.exec, () => readClusterInfo(cluster), env);
+    const plugin = new ExecCredentialSource(user.exec, () => readClusterInfo(cluster), env);
     return {
       ...plain,
       isAttended: isAttended(user.exec),
