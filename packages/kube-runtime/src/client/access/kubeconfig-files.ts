@@ -53,51 +53,73 @@ export const accessThroughFiles = async (
   open: (target: KubeconfigTarget) => Promise<Access>,
   isOptional = false,
 ): Promise<Access | undefined> => {
-  let fingerprint = await fingerprintFiles(paths);
-  const first = await loadKubeconfigs(paths);
-  if (first === undefined) return undefined;
-  const context = wantedContext ?? first['current-context'];
+  const fingerprint = await fingerprintFiles(paths);
+  const config = await loadKubeconfigs(paths);
+  if (config === undefined) return undefined;
+  const context = wantedContext ?? config['current-context'];
   if (context === undefined && isOptional) return undefined;
   const kubeconfig = paths.filter((path) => existsSync(path)).join(delimiter);
-  let target = await inFile(kubeconfig, () => resolveTarget(first, context));
-  let current = await inFile(kubeconfig, () => open(target));
-  const isPipe = fingerprint === undefined;
-
-  const renew = async (rejected: boolean): Promise<void> => {
-    if (isPipe) return;
-    const latestFingerprint = await fingerprintFiles(paths);
-    // File times are coarse, so after a 401 the content decides.
-    if (latestFingerprint === undefined || (latestFingerprint === fingerprint && !rejected)) return;
-    fingerprint = latestFingerprint;
-    const config = await loadKubeconfigs(paths);
-    const next = config && resolveTarget(config, context);
-    // An unchanged user keeps the credential that its plugin returned.
-    if (
-      next === undefined ||
-      next.cluster.server !== target.cluster.server ||
-      JSON.stringify(next) === JSON.stringify(target)
-    ) {
-      return;
-    }
-    current = await open(next);
-    target = next;
-  };
-  let renewing: Promise<void> = Promise.resolve();
+  const target = await inFile(kubeconfig, () => resolveTarget(config, context));
+  const access = await inFile(kubeconfig, () => open(target));
+  const files = new KubeconfigReloader({ paths, context, open }, fingerprint, { target, access });
 
   return {
-    ...current,
+    ...access,
     kubeconfig,
     get isAttended() {
-      return current.isAttended === true;
+      return files.access.isAttended === true;
     },
     credentials: async (request) => {
-      renewing = renewing.then(() => renew(request.rejected)).catch(() => undefined);
-      await renewing;
-      return inFile(kubeconfig, () => current.credentials(request));
+      await files.refresh(request.rejected);
+      return inFile(kubeconfig, () => files.access.credentials(request));
     },
-    abandon: () => current.abandon?.(),
+    abandon: () => files.access.abandon?.(),
   };
 };
+
+/** Keeps the access of one context up to date with its files. */
+class KubeconfigReloader {
+  /** Reloads run one after the other. This is the last one, and never rejects. */
+  private lastReload: Promise<void> = Promise.resolve();
+
+  constructor(
+    private readonly source: {
+      readonly paths: readonly string[];
+      readonly context: string | undefined;
+      readonly open: (target: KubeconfigTarget) => Promise<Access>;
+    },
+    /** Of the files when they were last read. Undefined for a pipe, which is never read again. */
+    private fingerprint: string | undefined,
+    private current: { readonly target: KubeconfigTarget; readonly access: Access },
+  ) {}
+
+  get access(): Access {
+    return this.current.access;
+  }
+
+  refresh(rejected: boolean): Promise<void> {
+    this.lastReload = this.lastReload.then(() => this.reload(rejected)).catch(() => undefined);
+    return this.lastReload;
+  }
+
+  private async reload(rejected: boolean): Promise<void> {
+    if (this.fingerprint === undefined) return;
+    const { paths, context, open } = this.source;
+    const fingerprint = await fingerprintFiles(paths);
+    if (fingerprint === undefined) return;
+    // File times are coarse, so after a 401 the content decides.
+    if (fingerprint === this.fingerprint && !rejected) return;
+    this.fingerprint = fingerprint;
+
+    const config = await loadKubeconfigs(paths);
+    if (config === undefined) return;
+    const target = resolveTarget(config, context);
+    if (target.cluster.server !== this.current.target.cluster.server) return;
+    // An unchanged user keeps the credential that its plugin returned.
+    if (JSON.stringify(target) === JSON.stringify(this.current.target)) return;
+    this.current = { target, access: await open(target) };
+  }
+}
 
 /**
  * The contexts of the kubeconfig files that `createKubeClient` would read with the same options.

@@ -5,7 +5,7 @@ import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
 import { readClusterInfo } from './cluster-info.js';
 import { ExecCredentialSource, withExecCredential } from './exec-credential.js';
-import { isAttended } from './exec-plugin.js';
+import { type ExecPlugin, isAttended } from './exec-plugin.js';
 import { inClusterServer } from './in-cluster.js';
 import {
   accessThroughKubeConfig,
@@ -15,6 +15,7 @@ import {
 } from './kube-config.js';
 import { accessThroughFiles, kubeconfigPaths } from './kubeconfig-files.js';
 import {
+  type KubeconfigCluster,
   type KubeconfigTarget,
   type KubeconfigUser,
   parseKubeconfig,
@@ -35,7 +36,7 @@ export interface AccessOptions {
 const isKubeconfigText = (source: string): boolean =>
   source.includes('\n') || source.trimStart().startsWith('{');
 
-/** Finds the way to the API server that the options, or else the surroundings, describe. */
+/** Uses the options, or else the default kubeconfig, or else the service account of the pod. */
 export const openAccess = async (
   { kubeconfig, context: wanted, server, env = process.env }: AccessOptions,
   accountFolder?: string,
@@ -47,7 +48,7 @@ export const openAccess = async (
     if (context !== undefined) kubeconfig.setCurrentContext(context);
     return accessThroughKubeConfig(kubeconfig, env);
   }
-  if (kubeconfig === undefined) return accessFromSurroundings(context, env, accountFolder);
+  if (kubeconfig === undefined) return findDefaultAccess(context, env, accountFolder);
   if (typeof kubeconfig !== 'string') {
     throw unusableConfig('the kubeconfig must be YAML, a path or a KubeConfig');
   }
@@ -62,7 +63,7 @@ export const openAccess = async (
   return access;
 };
 
-const accessFromSurroundings = async (
+const findDefaultAccess = async (
   context: string | undefined,
   env: Environment,
   accountFolder?: string,
@@ -87,55 +88,64 @@ const accessFromSurroundings = async (
 
 const accessToTarget = async (target: KubeconfigTarget, env: Environment): Promise<Access> => {
   const cluster = { ...target.cluster, server: resolveServerUrl(target) };
-  const isOpen = isOverheard(cluster.server) && !cluster['insecure-skip-tls-verify'];
-  const user = isOpen
+  const dropsCredentials =
+    isPlainHttpToOtherHost(cluster.server) && !cluster['insecure-skip-tls-verify'];
+  const user = dropsCredentials
     ? withoutCredentials(target.user)
     : withoutUnusedPlugin(withLoginFromUrl(cluster.server, target.user));
   const plain: Access = {
     ...accessToServer({
       ...buildServerOptions({ ...target, cluster, user }),
-      ...(isOpen && { insecure: true }),
+      ...(dropsCredentials && { insecure: true }),
     }),
     proxyUrl: cluster['proxy-url'],
     disableCompression: cluster['disable-compression'],
     namespace: target.context.namespace,
   };
-  if (user.exec !== undefined) {
-    const plugin = new ExecCredentialSource(user.exec, () => readClusterInfo(cluster), env);
-    return {
-      ...plain,
-      isAttended: isAttended(user.exec),
-      credentials: async (request) => {
-        const [credentials, credential] = await Promise.all([
-          plain.credentials(request),
-          plugin.credential(request),
-        ]);
-        return withExecCredential(credentials, credential);
-      },
-      abandon: () => plugin.abandon(),
-    };
-  }
+  if (user.exec !== undefined) return withPlugin(plain, user.exec, cluster, env);
   if (user['auth-provider'] === undefined) return plain;
-  const provider = await accessThroughProvider(user['auth-provider'], env);
-  return {
-    ...plain,
-    credentials: async (request) => {
-      const [{ headers, tls }, provided] = await Promise.all([
-        plain.credentials(request),
-        provider.credentials(request).catch(notRenewed),
-      ]);
-      const { cert, key } = provided.tls;
-      return {
-        headers: { ...provided.headers, ...headers },
-        tls: { ...tls, ...(cert && key && { cert, key }) },
-      };
-    },
-    abandon: () => provider.abandon?.(),
-  };
+  return withAuthProvider(plain, await accessThroughProvider(user['auth-provider'], env));
 };
 
+function withPlugin(
+  plain: Access,
+  plugin: ExecPlugin,
+  cluster: KubeconfigCluster,
+  env: Environment,
+): Access {
+  const source = new ExecCredentialSource(plugin, () => readClusterInfo(cluster), env);
+  return {
+    ...plain,
+    isAttended: isAttended(plugin),
+    credentials: async (request) => {
+      const [credentials, fromPlugin] = await Promise.all([
+        plain.credentials(request),
+        source.credential(request),
+      ]);
+      return withExecCredential(credentials, fromPlugin);
+    },
+    abandon: () => source.abandon(),
+  };
+}
+
+const withAuthProvider = (plain: Access, provider: Access): Access => ({
+  ...plain,
+  credentials: async (request) => {
+    const [{ headers, tls }, provided] = await Promise.all([
+      plain.credentials(request),
+      provider.credentials(request).catch(throwNotRenewed),
+    ]);
+    const { cert, key } = provided.tls;
+    return {
+      headers: { ...provided.headers, ...headers },
+      tls: { ...tls, ...(cert && key && { cert, key }) },
+    };
+  },
+  abandon: () => provider.abandon?.(),
+});
+
 /** kubectl writes a renewed token into the kubeconfig, where a running client finds it too. */
-const notRenewed = (): never => {
+const throwNotRenewed = (): never => {
   const message =
     'the token of the auth provider could not be renewed; run any kubectl command to renew it';
   throw clientError('ClientCredentials', message);
@@ -152,7 +162,7 @@ const withLoginFromUrl = (server: string, user: KubeconfigUser): KubeconfigUser 
   return { ...rest, username: unescape(username), password: unescape(password) };
 };
 
-const isOverheard = (server: string): boolean =>
+const isPlainHttpToOtherHost = (server: string): boolean =>
   /^http:/i.test(server) && URL.canParse(server) && !isLoopback(new URL(server).hostname);
 
 /**
@@ -174,7 +184,7 @@ const withoutUnusedPlugin = (user: KubeconfigUser): KubeconfigUser => {
   return user.token || user.tokenFile || user.username || hasCertificate ? rest : user;
 };
 
-const hasAuthority = ({ cluster }: Pick<KubeconfigTarget, 'cluster'>): boolean =>
+const hasAuthority = (cluster: KubeconfigCluster): boolean =>
   Boolean(cluster['certificate-authority'] ?? cluster['certificate-authority-data']);
 
 /**
@@ -191,11 +201,11 @@ const resolveServerUrl = ({ cluster, user }: KubeconfigTarget): string => {
     );
   }
   const hasCertificate =
-    hasAuthority({ cluster }) ||
-    Boolean(user['client-certificate'] ?? user['client-certificate-data']);
+    hasAuthority(cluster) || Boolean(user['client-certificate'] ?? user['client-certificate-data']);
   const isLocal =
     URL.canParse(`http://${server}`) && isLoopback(new URL(`http://${server}`).hostname);
-  return `${hasCertificate || (cluster['insecure-skip-tls-verify'] && !isLocal) ? 'https' : 'http'}://${server}`;
+  const usesTls = hasCertificate || (cluster['insecure-skip-tls-verify'] && !isLocal);
+  return `${usesTls ? 'https' : 'http'}://${server}`;
 };
 
 const decodeBase64 = (data: string | undefined): string | undefined =>
