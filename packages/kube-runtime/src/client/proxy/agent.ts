@@ -40,52 +40,71 @@ export const agentFor = (
     return agent;
   }
 
-  const add = agent.addRequest.bind(agent);
+  const connector = new ProxyConnector(proxy, server, (target, socket) =>
+    isSecure
+      ? (create({ ...withOptions(target), socket } as http.ClientRequestArgs) as Duplex)
+      : socket,
+  );
+  // An agent takes a socket that is ready later through the callback.
+  const connect = callbackify((target: http.ClientRequestArgs) => connector.connect(target));
+  agent.createConnection = connect as http.Agent['createConnection'];
   const destroy = agent.destroy.bind(agent);
-  const connecting = new Set<AbortController>();
+  agent.destroy = () => {
+    connector.abortAll();
+    destroy();
+  };
+  // Plain HTTP is forwarded, as in Go: most proxies open tunnels only to ports of HTTPS.
+  if (!isSecure && proxy.address.protocol.startsWith('http')) forwardRequests(agent, server, proxy);
+  return agent;
+};
 
-  const connect = async (target: http.ClientRequestArgs): Promise<Duplex> => {
+/** Opens connections to one server through a proxy. */
+class ProxyConnector {
+  private readonly attempts = new Set<AbortController>();
+
+  /** @param wrapSocket Adds the server's TLS, if it has any. */
+  constructor(
+    private readonly proxy: Proxy,
+    private readonly server: URL,
+    private readonly wrapSocket: (target: http.ClientRequestArgs, socket: Duplex) => Duplex,
+  ) {}
+
+  async connect(target: http.ClientRequestArgs): Promise<Duplex> {
+    const { proxy, server } = this;
     const attempt = new AbortController();
     const timer = setTimeout(() => attempt.abort(), connectMilliseconds);
-    connecting.add(attempt);
+    this.attempts.add(attempt);
     try {
       const { connectThrough } = await import('./tunnel.js');
       const socket = await connectThrough(proxy, server, target as TlsFacts, attempt.signal);
       socket.setNoDelay().setKeepAlive(true, keepAliveProbeMilliseconds);
-      return isSecure
-        ? (create({ ...withOptions(target), socket } as http.ClientRequestArgs) as Duplex)
-        : socket;
+      return this.wrapSocket(target, socket);
     } catch (failure) {
-      // Only words are passed on: the libraries' errors carry the password.
+      // The libraries' errors carry the password, so they are not attached as the cause.
       const { code, message } = failure as { readonly code?: string; readonly message?: string };
+      const detail = attempt.signal.aborted ? 'no answer' : (code ?? message);
       // oxlint-disable-next-line preserve-caught-error
-      throw new ProxyError(
-        `no connection through the proxy ${proxy.address.host} (${attempt.signal.aborted ? 'no answer' : (code ?? message)})`,
-      );
+      throw new ProxyError(`no connection through the proxy ${proxy.address.host} (${detail})`);
     } finally {
       clearTimeout(timer);
-      connecting.delete(attempt);
+      this.attempts.delete(attempt);
     }
-  };
-
-  // An agent takes a socket that is ready later through the callback.
-  agent.createConnection = callbackify(connect) as http.Agent['createConnection'];
-  agent.destroy = () => {
-    for (const attempt of connecting) attempt.abort();
-    destroy();
-  };
-  // Plain HTTP is forwarded, as in Go: most proxies open tunnels only to ports of HTTPS.
-  if (!isSecure && proxy.address.protocol.startsWith('http')) {
-    agent.addRequest = (request, target) => {
-      request.path = `${server.origin}${request.path}`;
-      for (const [name, value] of Object.entries(loginHeaders(proxy))) {
-        request.setHeader(name, value);
-      }
-      add(request, target);
-    };
   }
-  return agent;
-};
+
+  abortAll(): void {
+    for (const attempt of this.attempts) attempt.abort();
+  }
+}
+
+/** Gives each request the whole URL and the login, which a forwarding proxy needs. */
+function forwardRequests(agent: Pool, server: URL, proxy: Proxy): void {
+  const add = agent.addRequest.bind(agent);
+  agent.addRequest = (request, target) => {
+    request.path = `${server.origin}${request.path}`;
+    for (const [name, value] of Object.entries(loginHeaders(proxy))) request.setHeader(name, value);
+    add(request, target);
+  };
+}
 
 /**
  * An agent for `node:http` or `node:https` that reaches the server of `url` as a `KubeClient`

@@ -2,7 +2,7 @@ import { EventEmitter, once } from 'node:events';
 import type { ClientRequest } from 'node:http';
 import net from 'node:net';
 import tls from 'node:tls';
-import { HttpsProxyAgent } from 'https-proxy-agent';
+import { HttpsProxyAgent, type HttpsProxyAgentOptions } from 'https-proxy-agent';
 import { SocksClient } from 'socks';
 import type { TlsFacts } from '../access/access.js';
 import { rootsOfNode, systemRoots } from '../access/system-roots.js';
@@ -49,7 +49,15 @@ export const connectThrough = async (
     return socket;
   }
   if (server.protocol === 'http:') return connect();
+  return openHttpTunnel(proxy, options, destination);
+};
 
+/** Connects to an HTTP proxy and sends it CONNECT. */
+async function openHttpTunnel(
+  proxy: Proxy,
+  options: HttpsProxyAgentOptions<string>,
+  destination: { readonly host: string; readonly port: number },
+): Promise<net.Socket> {
   // The library would replay a refusal as the server's answer, and a proxy's 403 says nothing about
   // our credentials.
   let status = 0;
@@ -60,7 +68,7 @@ export const connectThrough = async (
     },
   );
   // The password is not in the URL, which the library's debug output prints.
-  const agent = new HttpsProxyAgent(address, {
+  const agent = new HttpsProxyAgent(proxy.address, {
     ...options,
     keepAlive: true,
     headers: loginHeaders(proxy),
@@ -73,11 +81,11 @@ export const connectThrough = async (
   socket.destroy();
   if (Number.isNaN(status)) throw new Error('its answer is not HTTP');
   throw new Error(`status ${status}${status === 407 ? ', check its user and password' : ''}`);
-};
+}
 
 /**
- * kubectl meets a proxy with the cluster's TLS settings. The system's authorities and the proxy's
- * own name count as well.
+ * kubectl connects to a proxy with the cluster's TLS settings. Here, the system's authorities and
+ * the proxy's own name are accepted as well.
  */
 const buildProxyTlsOptions = async (
   host: string,
