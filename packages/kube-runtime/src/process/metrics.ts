@@ -1,9 +1,17 @@
-import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { collectDefaultMetrics } from 'prom-client';
 import type { RequestFacts } from '../client/call.js';
 import type { InformerHealth } from '../informer/health.js';
 import type { ReconcileReport } from '../queue/controller.js';
 import type { QueueObserver } from '../queue/queue-observer.js';
+import {
+  informerMetrics,
+  queueMetrics,
+  reconcileMetrics,
+  requestMetrics,
+  runningWorkMetrics,
+} from './controller-metrics.js';
 import { demandOptions, isText, refuseMisspeltOptions } from './demand-options.js';
+import { MetricRegistry } from './metric-registry.js';
 import { type WebhookObserver, webhookMetrics } from './webhook-metrics.js';
 
 /** The labels of `build_info`, and whether the process itself is measured. */
@@ -63,15 +71,6 @@ export interface Metrics {
   ): { observe(seconds: number, labels?: Readonly<Record<string, string>>): void };
 }
 
-const reconcileResults: Readonly<Record<ReconcileReport['result'], string>> = {
-  success: 'success',
-  requeueAfter: 'requeue_after',
-  error: 'error',
-  terminalError: 'error',
-};
-
-const durations = [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 10, 30, 60, 300];
-
 /**
  * Creates a program's metrics in a separate registry. The global registry is not used.
  *
@@ -87,213 +86,53 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
   });
   refuseMisspeltOptions('createMetrics', options, ['withProcess']);
   const { program, version, withProcess = true } = options;
-  const registry = new Registry();
-  const registers = [registry];
-  const createCounter = (name: string, help: string, labelNames: readonly string[] = []) =>
-    new Counter({ name, help, labelNames: [...labelNames], registers });
-  const createGauge = (name: string, help: string, labelNames: readonly string[] = []) =>
-    new Gauge({ name, help, labelNames: [...labelNames], registers });
-  const createHistogram = (name: string, help: string, labelNames: readonly string[] = []) =>
-    new Histogram({ name, help, labelNames: [...labelNames], buckets: durations, registers });
+  const registry = new MetricRegistry();
+  const { prometheus } = registry;
 
-  if (withProcess) collectDefaultMetrics({ register: registry });
-  createGauge('build_info', 'Always 1. The labels identify the program and its version.', [
-    'program',
-    'version',
-    'node_version',
-  ]).set({ program, version, node_version: process.version }, 1);
-
-  const requests = createCounter(
-    'rest_client_requests_total',
-    'Requests to the API server by status code, method and host.',
-    ['code', 'method', 'host'],
-  );
-  const requestSeconds = createHistogram(
-    'rest_client_request_duration_seconds',
-    'Time until the response headers arrive.',
-    ['method', 'host'],
-  );
-  const depth = createGauge('workqueue_depth', 'Items waiting in the work queue.', ['name']);
-  const adds = createCounter('workqueue_adds_total', 'Items added to the work queue.', ['name']);
-  const retries = createCounter('workqueue_retries_total', 'Items added again after a failure.', [
+  // /metrics lists the metrics in the order in which they are registered.
+  if (withProcess) collectDefaultMetrics({ register: prometheus });
+  const buildInfo = { program, version, node_version: process.version };
+  const buildHelp = 'Always 1. The labels identify the program and its version.';
+  registry.gauge('build_info', buildHelp, Object.keys(buildInfo)).set(buildInfo, 1);
+  const observeRequest = requestMetrics(registry);
+  const observeQueue = queueMetrics(registry);
+  const observeReconcile = reconcileMetrics(registry);
+  const leader = registry.gauge('leader_election_master_status', '1 on the active replica.', [
     'name',
   ]);
-  const queueSeconds = createHistogram(
-    'workqueue_queue_duration_seconds',
-    'How long items waited in the work queue.',
-    ['name'],
-  );
-  const workSeconds = createHistogram(
-    'workqueue_work_duration_seconds',
-    'How long items were worked on.',
-    ['name'],
-  );
-  const reconciles = createCounter('controller_runtime_reconcile_total', 'Reconciles by result.', [
-    'controller',
-    'result',
-  ]);
-  const reconcileErrors = createCounter(
-    'controller_runtime_reconcile_errors_total',
-    'Reconciles that failed.',
-    ['controller'],
-  );
-  const terminalErrors = createCounter(
-    'controller_runtime_terminal_reconcile_errors_total',
-    'Reconciles that failed with a terminal error.',
-    ['controller'],
-  );
-  const reconcileSeconds = createHistogram(
-    'controller_runtime_reconcile_time_seconds',
-    'Time of one reconcile.',
-    ['controller'],
-  );
-  const leader = createGauge('leader_election_master_status', '1 on the active replica.', ['name']);
-
-  const ages = new Map<string, () => readonly number[]>();
-  const collected = (
-    name: string,
-    help: string,
-    label: string,
-    reduce: (ages: readonly number[]) => number,
-  ) =>
-    new Gauge({
-      name,
-      help,
-      labelNames: [label],
-      registers,
-      collect() {
-        for (const [queue, read] of ages) this.set({ [label]: queue }, reduce(read()));
-      },
-    });
-  collected('workqueue_unfinished_work_seconds', 'Seconds of work in progress.', 'name', (all) =>
-    all.reduce((sum, age) => sum + age, 0),
-  );
-  collected(
-    'workqueue_longest_running_processor_seconds',
-    'Age of the longest running work.',
-    'name',
-    (all) => Math.max(0, ...all),
-  );
-  collected(
-    'controller_runtime_active_workers',
-    'Reconciles in progress.',
-    'controller',
-    (all) => all.length,
-  );
-
-  const informers = new Map<string, { health(): InformerHealth }>();
-  const registerInformerCounter = (
-    name: string,
-    help: string,
-    read: (health: InformerHealth) => number,
-  ) =>
-    new Counter({
-      name,
-      help,
-      labelNames: ['name'],
-      registers,
-      collect() {
-        this.reset();
-        for (const [informer, { health }] of informers) {
-          this.inc({ name: informer }, read(health()));
-        }
-      },
-    });
-  registerInformerCounter(
-    'reflector_lists_total',
-    'List requests that a cache has started.',
-    ({ totals }) => totals.lists,
-  );
-  registerInformerCounter(
-    'reflector_watches_total',
-    'Watches that a cache has started.',
-    ({ totals }) => totals.watches,
-  );
-  registerInformerCounter(
-    'reflector_failures_total',
-    'Lists and watches that failed.',
-    ({ totals }) => totals.failures,
-  );
-  registerInformerCounter(
-    'reflector_missed_total',
-    'Changes that a watch missed and a periodic list found.',
-    ({ totals }) => totals.missed,
-  );
-  const registerInformerGauge = (
-    name: string,
-    help: string,
-    read: (health: InformerHealth) => number,
-  ) =>
-    new Gauge({
-      name,
-      help,
-      labelNames: ['name'],
-      registers,
-      collect() {
-        for (const [informer, { health }] of informers) {
-          this.set({ name: informer }, read(health()));
-        }
-      },
-    });
-  registerInformerGauge('informer_objects', 'Objects in the cache.', ({ objects }) => objects);
-  registerInformerGauge('informer_synced', '1 once the cache is filled.', ({ hasSynced }) =>
-    hasSynced ? 1 : 0,
-  );
-  registerInformerGauge(
-    'informer_quiet_seconds',
-    'Time since the last response from the server.',
-    ({ quietMilliseconds }) => quietMilliseconds / 1000,
-  );
-
+  const observeRunningWork = runningWorkMetrics(registry);
+  const observeInformer = informerMetrics(registry);
   let webhook: WebhookObserver | undefined;
+
   return {
-    contentType: registry.contentType,
-    text: () => registry.metrics(),
-    observeRequest: ({ method, host, code, seconds }) => {
-      requests.inc({ code: code === 0 ? '<error>' : String(code), method, host });
-      requestSeconds.observe({ method, host }, seconds);
-    },
-    queue: (name) => {
-      depth.set({ name }, 0);
-      return {
-        depth: (keys) => depth.set({ name }, keys),
-        added: () => adds.inc({ name }),
-        retried: () => retries.inc({ name }),
-        taken: (seconds) => queueSeconds.observe({ name }, seconds),
-        finished: (seconds) => workSeconds.observe({ name }, seconds),
-        running: (read) => {
-          ages.set(name, read);
-        },
-      };
-    },
-    observeReconcile: ({ controller, result, seconds }) => {
-      reconciles.inc({ controller, result: reconcileResults[result] });
-      reconcileSeconds.observe({ controller }, seconds);
-      if (result === 'error' || result === 'terminalError') reconcileErrors.inc({ controller });
-      if (result === 'terminalError') terminalErrors.inc({ controller });
-    },
+    contentType: prometheus.contentType,
+    text: () => prometheus.metrics(),
+    observeRequest,
+    queue: (name) => ({
+      ...observeQueue(name),
+      running: (readAges) => observeRunningWork(name, readAges),
+    }),
+    observeReconcile,
     get webhook() {
-      webhook ??= webhookMetrics(registry);
+      webhook ??= webhookMetrics(prometheus);
       return webhook;
     },
-    informer: (name, informer) => {
-      informers.set(name, informer);
-    },
+    informer: observeInformer,
     setLeader: (lease, isLeader) => leader.set({ name: lease }, isLeader ? 1 : 0),
     counter: (name, help, labels) => {
-      const own = createCounter(name, help, labels);
-      return { add: (values = {}, by = 1) => own.inc(values, by) };
+      const counter = registry.counter(name, help, labels);
+      return { add: (values = {}, by = 1) => counter.inc(values, by) };
     },
     gauge: (name, help, labels) => {
-      const own = createGauge(name, help, labels);
+      const gauge = registry.gauge(name, help, labels);
       return {
-        set: (value, values = {}) => own.set(values, value),
-        remove: (values) => own.remove(values),
+        set: (value, values = {}) => gauge.set(values, value),
+        remove: (values) => gauge.remove(values),
       };
     },
     histogram: (name, help, labels) => {
-      const own = createHistogram(name, help, labels);
-      return { observe: (seconds, values = {}) => own.observe(values, seconds) };
+      const histogram = registry.histogram(name, help, labels);
+      return { observe: (seconds, values = {}) => histogram.observe(values, seconds) };
     },
   };
 };

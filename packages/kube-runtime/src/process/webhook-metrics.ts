@@ -13,7 +13,7 @@ export interface WebhookObserver {
 // An API server waits 30 s at most.
 const latencies = [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 2, 5, 10, 30];
 
-/** An admission server's numbers, under the names that controller-runtime gave them. */
+/** Registers an admission server's metrics, named as in controller-runtime. */
 export const webhookMetrics = (registry: Registry): WebhookObserver => {
   const registers = [registry];
   const requests = new Counter({
