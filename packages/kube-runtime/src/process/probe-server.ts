@@ -1,4 +1,4 @@
-import { createServer, type ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { refuseMisspeltOptions } from './demand-options.js';
 
@@ -35,38 +35,14 @@ export interface ProbeServer {
   stop(): Promise<void>;
 }
 
-interface Verdict {
-  readonly name: string;
-  readonly reason: string | undefined;
+/** What the server answers with. */
+interface Endpoints {
+  readonly checks: Readonly<Record<Probe, Readonly<Record<string, Check>>>>;
+  readonly metrics: ProbeServerOptions['metrics'];
+  readonly checkTimeoutMilliseconds: number;
 }
 
-const judge = async ([name, check]: [string, Check], milliseconds: number): Promise<Verdict> => {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<string>((resolve) => {
-    timer = setTimeout(resolve, milliseconds, `no answer within ${milliseconds} ms`);
-  });
-  try {
-    return { name, reason: await Promise.race([check(), late]) };
-  } catch (error) {
-    return { name, reason: error instanceof Error ? error.message : 'the check failed' };
-  } finally {
-    clearTimeout(timer);
-  }
-};
-
-const send = (
-  response: ServerResponse,
-  code: number,
-  text: string,
-  contentType = 'text/plain; charset=utf-8',
-) => {
-  response.writeHead(code, {
-    'content-type': contentType,
-    'cache-control': 'no-store',
-    'x-content-type-options': 'nosniff',
-  });
-  response.end(text);
-};
+type Probe = 'healthz' | 'readyz';
 
 const optionNames: readonly (keyof ProbeServerOptions)[] = [
   'port',
@@ -97,54 +73,15 @@ export const startProbeServer = async (options: ProbeServerOptions = {}): Promis
     checkTimeoutMilliseconds = 2000,
   } = options ?? {};
   let isStopping = false;
-  const checks: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
+  const checks = {
     healthz: { ping: () => undefined, ...healthz },
     readyz: { ...readyz, shutdown: () => (isStopping ? 'shutting down' : undefined) },
   };
-
-  const probe = async (
-    response: ServerResponse,
-    kind: string,
-    only: string | undefined,
-    isVerbose: boolean,
-  ) => {
-    const asked = Object.entries(checks[kind] ?? {}).filter(
-      ([name]) => only === undefined || name === only,
-    );
-    if (asked.length === 0) return send(response, 404, 'no such check\n');
-    const verdicts = await Promise.all(
-      asked.map((entry) => judge(entry, checkTimeoutMilliseconds)),
-    );
-    const failed = verdicts.some(({ reason }) => reason !== undefined);
-    const lines = verdicts.map(({ name, reason }) =>
-      reason === undefined ? `[+]${name} ok` : `[-]${name} failed: ${reason}`,
-    );
-    const outcome = failed ? 'failed' : 'passed';
-    send(
-      response,
-      failed ? 503 : 200,
-      failed || isVerbose ? `${lines.join('\n')}\n${kind} check ${outcome}\n` : 'ok',
-    );
-  };
-
-  const answer = async (method: string, target: string, response: ServerResponse) => {
-    if (method !== 'GET' && method !== 'HEAD') return send(response, 405, 'only GET\n');
-    const { pathname, searchParams } = new URL(target, 'http://probe');
-    const [, kind = '', only, more] = pathname.split('/');
-    if (kind === 'metrics' && only === undefined && metrics !== undefined) {
-      return send(response, 200, await metrics.text(), metrics.contentType);
-    }
-    if ((kind === 'healthz' || kind === 'readyz') && more === undefined) {
-      return probe(response, kind, only || undefined, searchParams.has('verbose'));
-    }
-    return send(response, 404, 'not found\n');
-  };
+  const endpoints = { checks, metrics, checkTimeoutMilliseconds };
 
   const sockets = new Set<Socket>();
   const server = createServer((request, response) => {
-    answer(request.method ?? '', request.url ?? '/', response).catch(() =>
-      send(response, 500, 'internal error\n'),
-    );
+    route(endpoints, request, response).catch(() => send(response, 500, 'internal error\n'));
   });
   server.on('connection', (socket) => {
     sockets.add(socket);
@@ -168,3 +105,81 @@ export const startProbeServer = async (options: ProbeServerOptions = {}): Promis
       }),
   };
 };
+
+async function route(
+  endpoints: Endpoints,
+  { method, url = '/' }: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  if (method !== 'GET' && method !== 'HEAD') return send(response, 405, 'only GET\n');
+  const { metrics } = endpoints;
+  const { pathname, searchParams } = new URL(url, 'http://probe');
+  const [, endpoint, checkName, ...rest] = pathname.split('/');
+  if (endpoint === 'metrics' && checkName === undefined && metrics !== undefined) {
+    return send(response, 200, await metrics.text(), metrics.contentType);
+  }
+  if ((endpoint === 'healthz' || endpoint === 'readyz') && rest.length === 0) {
+    const isVerbose = searchParams.has('verbose');
+    return answerProbe(endpoints, { probe: endpoint, checkName, isVerbose }, response);
+  }
+  return send(response, 404, 'not found\n');
+}
+
+interface ProbeRequest {
+  readonly probe: Probe;
+  /** If it is absent or empty, all checks run. */
+  readonly checkName: string | undefined;
+  readonly isVerbose: boolean;
+}
+
+async function answerProbe(
+  { checks, checkTimeoutMilliseconds }: Endpoints,
+  { probe, checkName, isVerbose }: ProbeRequest,
+  response: ServerResponse,
+): Promise<void> {
+  const selected = Object.entries(checks[probe]).filter(
+    ([name]) => !checkName || name === checkName,
+  );
+  if (selected.length === 0) return send(response, 404, 'no such check\n');
+  const results = await Promise.all(
+    selected.map(([name, check]) => runCheck(name, check, checkTimeoutMilliseconds)),
+  );
+  const lines = results.map(({ name, reason }) =>
+    reason === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${reason}\n`,
+  );
+  const hasFailed = results.some(({ reason }) => reason !== undefined);
+  if (hasFailed) return send(response, 503, `${lines.join('')}${probe} check failed\n`);
+  send(response, 200, isVerbose ? `${lines.join('')}${probe} check passed\n` : 'ok');
+}
+
+async function runCheck(
+  name: string,
+  check: Check,
+  milliseconds: number,
+): Promise<{ readonly name: string; readonly reason: string | undefined }> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<string>((resolve) => {
+    timer = setTimeout(resolve, milliseconds, `no answer within ${milliseconds} ms`);
+  });
+  try {
+    return { name, reason: await Promise.race([check(), timeout]) };
+  } catch (error) {
+    return { name, reason: error instanceof Error ? error.message : 'the check failed' };
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+function send(
+  response: ServerResponse,
+  code: number,
+  text: string,
+  contentType = 'text/plain; charset=utf-8',
+): void {
+  response.writeHead(code, {
+    'content-type': contentType,
+    'cache-control': 'no-store',
+    'x-content-type-options': 'nosniff',
+  });
+  response.end(text);
+}
