@@ -82,46 +82,66 @@ export const onShutdown = (options: ShutdownOptions): Shutdown => {
     clock = systemClock,
     process: target = process as ProcessLike,
   } = options;
-  const begun = new AbortController();
-  let ending: Promise<void> | undefined;
+  const shutdown = new ShutdownSequence({ steps, log, budgetMilliseconds, clock, target });
+  const listeners = [
+    ...signals.map((name) => [name, () => shutdown.onSignal(name)] as const),
+    ...failures.map((name) => [name, (error: unknown) => shutdown.onFailure(name, error)] as const),
+  ];
+  listeners.forEach(([name, listener]) => target.on(name, listener));
+  return {
+    signal: shutdown.begun.signal,
+    begin: (reason, code = 0) => shutdown.begin(reason, code),
+    dispose: () => listeners.forEach(([name, listener]) => target.off(name, listener)),
+  };
+};
 
-  const end = async (reason: string, code: number): Promise<void> => {
+class ShutdownSequence {
+  readonly begun = new AbortController();
+  /** Undefined until the shutdown has begun. */
+  private running: Promise<void> | undefined;
+
+  constructor(
+    private readonly settings: {
+      readonly steps: readonly ShutdownStep[];
+      readonly log: Logger;
+      readonly budgetMilliseconds: number;
+      readonly clock: Clock;
+      readonly target: ProcessLike;
+    },
+  ) {}
+
+  begin(reason: string, code: number): Promise<void> {
+    this.running ??= this.stopAndExit(reason, code);
+    return this.running;
+  }
+
+  onSignal(name: string): void {
+    if (this.running === undefined) {
+      void this.begin(name, 0);
+    } else {
+      this.settings.log.error({ signal: name }, 'Second signal received');
+      this.settings.target.exit(1);
+    }
+  }
+
+  onFailure(kind: string, error: unknown): void {
+    this.settings.log.fatal({ kind, err: error }, 'Process failed');
+    this.settings.target.exit(1);
+  }
+
+  private async stopAndExit(reason: string, code: number): Promise<void> {
+    const { steps, log, budgetMilliseconds, clock, target } = this.settings;
     log.info({ reason, budgetMilliseconds }, 'Shutdown began');
-    begun.abort();
+    this.begun.abort();
     const budget = startTimeLimit(clock, budgetMilliseconds);
     const { stillRunning, failed } = await runSteps(steps, log, budget.signal);
     budget.release();
     if (stillRunning.length > 0) log.error({ stillRunning }, 'Shutdown budget ran out');
     else log.info({}, 'Shutdown finished');
-    target.exit(stillRunning.length > 0 || failed ? code || 1 : code);
-  };
-
-  const onSignal = (name: string) => () => {
-    if (ending === undefined) {
-      ending = end(name, 0);
-    } else {
-      log.error({ signal: name }, 'Second signal received');
-      target.exit(1);
-    }
-  };
-  const onFailure = (kind: string) => (error: unknown) => {
-    log.fatal({ kind, err: error }, 'Process failed');
-    target.exit(1);
-  };
-  const listeners = [
-    ...signals.map((name) => [name, onSignal(name)] as const),
-    ...failures.map((name) => [name, onFailure(name)] as const),
-  ];
-  listeners.forEach(([name, listener]) => target.on(name, listener));
-  return {
-    signal: begun.signal,
-    begin: (reason, code = 0) => {
-      ending ??= end(reason, code);
-      return ending;
-    },
-    dispose: () => listeners.forEach(([name, listener]) => target.off(name, listener)),
-  };
-};
+    const isClean = stillRunning.length === 0 && !failed;
+    target.exit(isClean ? code : code || 1);
+  }
+}
 
 interface ShutdownOutcome {
   readonly stillRunning: readonly string[];
@@ -137,7 +157,7 @@ const runSteps = async (
   for (const [index, step] of steps.entries()) {
     const outcome = budget.aborted
       ? 'aborted'
-      : await Promise.race([settled(() => step.stop(budget)), aborted(budget)]);
+      : await Promise.race([catchError(() => step.stop(budget)), whenAborted(budget)]);
     if (outcome === 'aborted') {
       return { stillRunning: steps.slice(index).map(({ name }) => name), failed };
     }
@@ -148,7 +168,9 @@ const runSteps = async (
   return { stillRunning: [], failed };
 };
 
-const settled = async (work: () => unknown): Promise<{ readonly error: unknown } | undefined> => {
+const catchError = async (
+  work: () => unknown,
+): Promise<{ readonly error: unknown } | undefined> => {
   try {
     await work();
     return undefined;
@@ -157,7 +179,7 @@ const settled = async (work: () => unknown): Promise<{ readonly error: unknown }
   }
 };
 
-const aborted = (signal: AbortSignal): Promise<'aborted'> =>
+const whenAborted = (signal: AbortSignal): Promise<'aborted'> =>
   new Promise((resolve) => {
     onAbort(signal, () => resolve('aborted'));
   });
