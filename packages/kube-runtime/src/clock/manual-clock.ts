@@ -10,7 +10,7 @@ export interface ManualClock extends Clock {
   readonly nextDue: number | undefined;
 }
 
-interface Pending {
+interface PendingTimer {
   readonly due: number;
   readonly sequence: number;
   readonly callback: () => void;
@@ -36,48 +36,21 @@ export const createManualClock = (
     readonly now?: number;
   } = {},
 ): ManualClock => {
-  let elapsed = 0;
-  let sequence = 0;
   const start = options?.now ?? 0;
-  /** The latest first, so that the next one is taken from the end. */
-  const pending: Pending[] = [];
-
-  /** Where a timer is, or belongs: thousands of them may wait. */
-  const findPosition = (timer: Pending): number => {
-    let low = 0;
-    let high = pending.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (isLater(pending[middle] ?? timer, timer)) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  };
-  const next = (until: number): Pending | undefined =>
-    (pending.at(-1)?.due ?? Infinity) <= until ? pending.pop() : undefined;
+  const timers = new TimerQueue();
+  let elapsed = 0;
 
   return {
     now: () => start + elapsed,
     monotonic: () => elapsed,
     startTimer: (milliseconds, callback) => {
-      const timer: Pending = {
-        due: elapsed + Math.max(milliseconds, 0),
-        sequence,
-        callback,
-      };
-      sequence += 1;
-      pending.splice(findPosition(timer), 0, timer);
-      return {
-        cancel: () => {
-          const position = findPosition(timer);
-          if (pending[position] === timer) pending.splice(position, 1);
-        },
-      };
+      const timer = timers.add(elapsed + Math.max(milliseconds, 0), callback);
+      return { cancel: () => timers.remove(timer) };
     },
     advance: async (milliseconds) => {
       const until = elapsed + milliseconds;
       await settle();
-      for (let timer = next(until); timer !== undefined; timer = next(until)) {
+      for (let timer = timers.takeDue(until); timer !== undefined; timer = timers.takeDue(until)) {
         elapsed = timer.due;
         timer.callback();
         await settle();
@@ -85,13 +58,56 @@ export const createManualClock = (
       elapsed = until;
     },
     get pendingTimers() {
-      return pending.length;
+      return timers.size;
     },
     get nextDue() {
-      return pending.at(-1)?.due;
+      return timers.nextDue;
     },
   };
 };
 
-const isLater = (a: Pending, b: Pending): boolean =>
+/** Orders timers by their due time, and those of the same time by their start. */
+class TimerQueue {
+  /** The latest first, so that the next one is taken from the end. */
+  private readonly timers: PendingTimer[] = [];
+  private nextSequence = 0;
+
+  get size(): number {
+    return this.timers.length;
+  }
+
+  get nextDue(): number | undefined {
+    return this.timers.at(-1)?.due;
+  }
+
+  add(due: number, callback: () => void): PendingTimer {
+    const timer = { due, sequence: this.nextSequence, callback };
+    this.nextSequence += 1;
+    this.timers.splice(this.findPosition(timer), 0, timer);
+    return timer;
+  }
+
+  remove(timer: PendingTimer): void {
+    const position = this.findPosition(timer);
+    if (this.timers[position] === timer) this.timers.splice(position, 1);
+  }
+
+  takeDue(until: number): PendingTimer | undefined {
+    return (this.nextDue ?? Infinity) <= until ? this.timers.pop() : undefined;
+  }
+
+  /** Where a timer is, or belongs. It is a binary search, because thousands of them may wait. */
+  private findPosition(timer: PendingTimer): number {
+    let low = 0;
+    let high = this.timers.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (isLater(this.timers[middle] ?? timer, timer)) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+const isLater = (a: PendingTimer, b: PendingTimer): boolean =>
   a.due > b.due || (a.due === b.due && a.sequence > b.sequence);

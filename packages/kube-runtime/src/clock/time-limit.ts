@@ -1,21 +1,20 @@
-import type { Clock } from './clock.js';
+import type { Clock, Timer } from './clock.js';
 import { onAbort } from './on-abort.js';
 
-/**
- * A signal of one call's own: aborts when time runs out or when the caller's signal does, and says
- * which.
- */
+type Cause = 'timeout' | 'caller';
+
+/** The time limit of one call. Its signal aborts when time runs out or the caller aborts. */
 export interface TimeLimit {
   readonly signal: AbortSignal;
   /** Why the signal aborted. */
-  readonly cause: () => 'timeout' | 'caller' | undefined;
+  readonly cause: () => Cause | undefined;
   /** Milliseconds until time runs out. */
   left(): number;
   /** Counts again from now. */
   restart(milliseconds: number): void;
-  /** Stops counting; the function that comes back counts again, from its call. */
+  /** Stops counting. The returned function starts the original limit again, in full. */
   hold(): () => void;
-  /** Must be called once the work is over: lets go of the timer and of the caller's signal. */
+  /** Must be called once the work is over: cancels the timer and removes the listener. */
   release(): void;
 }
 
@@ -28,36 +27,60 @@ export const startTimeLimit = (
   milliseconds: number,
   caller?: AbortSignal,
 ): TimeLimit => {
-  const controller = new AbortController();
-  let isReleased = false;
-  let cause: 'timeout' | 'caller' | undefined;
-  const abort = (why: 'timeout' | 'caller') => {
-    cause ??= why;
-    controller.abort();
-  };
-  let end = clock.monotonic() + milliseconds;
-  let timer = clock.startTimer(milliseconds, () => abort('timeout'));
-  const stopListening = onAbort(caller, () => abort('caller'));
-  const restart = (next: number): void => {
-    timer.cancel();
-    end = clock.monotonic() + next;
-    timer = clock.startTimer(next, () => abort('timeout'));
-  };
+  const countdown = new Countdown(clock, milliseconds, caller);
   return {
-    signal: controller.signal,
-    cause: () => cause,
-    left: () => end - clock.monotonic(),
-    restart,
-    hold: () => {
-      timer.cancel();
-      return () => {
-        if (!isReleased) restart(milliseconds);
-      };
-    },
-    release: () => {
-      isReleased = true;
-      timer.cancel();
-      stopListening();
-    },
+    signal: countdown.controller.signal,
+    cause: () => countdown.cause,
+    left: () => countdown.left(),
+    restart: (next) => countdown.restart(next),
+    hold: () => countdown.hold(),
+    release: () => countdown.release(),
   };
 };
+
+class Countdown {
+  readonly controller = new AbortController();
+  cause: Cause | undefined;
+  /** In monotonic time. */
+  private endsAt = 0;
+  private timer: Timer | undefined;
+  private readonly stopListening: () => void;
+  private isReleased = false;
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly originalMilliseconds: number,
+    caller: AbortSignal | undefined,
+  ) {
+    this.restart(originalMilliseconds);
+    this.stopListening = onAbort(caller, () => this.abort('caller'));
+  }
+
+  left(): number {
+    return this.endsAt - this.clock.monotonic();
+  }
+
+  restart(milliseconds: number): void {
+    this.timer?.cancel();
+    this.endsAt = this.clock.monotonic() + milliseconds;
+    this.timer = this.clock.startTimer(milliseconds, () => this.abort('timeout'));
+  }
+
+  hold(): () => void {
+    this.timer?.cancel();
+    return () => {
+      if (!this.isReleased) this.restart(this.originalMilliseconds);
+    };
+  }
+
+  release(): void {
+    this.isReleased = true;
+    this.timer?.cancel();
+    this.stopListening();
+  }
+
+  private abort(cause: Cause): void {
+    this.cause ??= cause;
+    this.controller.abort();
+  }
+}
