@@ -83,27 +83,25 @@ export async function missingAccess(
   rules: readonly AccessRule[],
   { patienceMilliseconds = 0, onFailure, clock = systemClock, ...question }: AccessQuestion = {},
 ): Promise<readonly MissingAccess[]> {
-  const accesses = singleAccesses(rules);
+  const accesses = expandRules(rules);
   const backoff = createBackoff({ clock, maximumMilliseconds: 5000 });
-  const end = clock.monotonic() + patienceMilliseconds;
-  for (let isConfirming = false; ;) {
+  const givesUpAt = clock.monotonic() + patienceMilliseconds;
+  // Whether the last attempt was refused too.
+  let wasRefused = false;
+  for (;;) {
     try {
       const refusals = await findRefusals(client, accesses, question);
-      if (refusals.length === 0 || isConfirming || patienceMilliseconds === 0) {
-        return together(refusals);
-      }
-      isConfirming = true;
+      const isFinal = refusals.length === 0 || wasRefused || patienceMilliseconds === 0;
+      if (isFinal) return mergeIntoRules(refusals);
+      wasRefused = true;
       await sleep(clock, confirmMilliseconds, question.signal);
     } catch (error) {
-      const left = end - clock.monotonic();
-      if (left <= 0 || question.signal?.aborted === true || !mayPass(error)) throw error;
-      isConfirming = false;
+      const timeLeft = givesUpAt - clock.monotonic();
+      if (timeLeft <= 0 || question.signal?.aborted === true || !mayPass(error)) throw error;
+      wasRefused = false;
       onFailure?.(error);
-      await sleep(
-        clock,
-        Math.min(left, Math.max(backoff.next(), retryAfterMilliseconds(error))),
-        question.signal,
-      );
+      const delay = Math.max(backoff.next(), retryAfterMilliseconds(error));
+      await sleep(clock, Math.min(timeLeft, delay), question.signal);
     }
   }
 }
@@ -111,38 +109,44 @@ export async function missingAccess(
 async function findRefusals(
   client: Pick<KubeClient, 'create'>,
   accesses: readonly SingleAccess[],
-  { namespace, ...call }: AccessQuestion,
+  question: AccessQuestion,
 ): Promise<readonly Refusal[]> {
-  const refusals = await Promise.all(
-    accesses.map(async (access): Promise<Refusal | undefined> => {
-      const { group, resource: path, verb, name } = access;
-      const [resource, subresource] = path.split('/');
-      const resourceAttributes = {
-        group,
-        resource,
-        subresource,
-        verb,
-        name,
-        namespace: namespace || undefined,
-      };
-      try {
-        const review: Review = {
-          apiVersion: 'authorization.k8s.io/v1',
-          kind: reviews.kind,
-          spec: { resourceAttributes },
-        };
-        const { status } = await client.create<Review>(reviews, review, call);
-        if (typeof status?.allowed === 'boolean') {
-          return status.allowed ? undefined : { ...access, ...saidBy(status) };
-        }
-        throw clientError('ClientResponse', `the access review for ${verb} ${path} has no verdict`);
-      } catch (error) {
-        if (isKubeError(error) && error.code === 404) return undefined;
-        throw error;
-      }
-    }),
-  );
+  const refusals = await Promise.all(accesses.map((access) => review(client, access, question)));
   return refusals.filter((refusal) => refusal !== undefined);
+}
+
+/** Undefined if the access is allowed, or the server has no API for reviews. */
+async function review(
+  client: Pick<KubeClient, 'create'>,
+  access: SingleAccess,
+  { namespace, ...call }: AccessQuestion,
+): Promise<Refusal | undefined> {
+  const { group, verb, name } = access;
+  const [resource, subresource] = access.resource.split('/');
+  const resourceAttributes = {
+    group,
+    resource,
+    subresource,
+    verb,
+    name,
+    namespace: namespace || undefined,
+  };
+  const request: Review = {
+    apiVersion: 'authorization.k8s.io/v1',
+    kind: reviews.kind,
+    spec: { resourceAttributes },
+  };
+  try {
+    const { status } = await client.create<Review>(reviews, request, call);
+    if (typeof status?.allowed !== 'boolean') {
+      const message = `the access review for ${verb} ${access.resource} has no verdict`;
+      throw clientError('ClientResponse', message);
+    }
+    return status.allowed ? undefined : { ...access, ...readExplanation(status) };
+  } catch (error) {
+    if (isKubeError(error) && error.code === 404) return undefined;
+    throw error;
+  }
 }
 
 interface SingleAccess {
@@ -154,18 +158,18 @@ interface SingleAccess {
 
 type Refusal = SingleAccess & Pick<MissingAccess, 'reason' | 'isDenied'>;
 
-/** An authorizer may also be unable to tell, which is not a lack of rules either. */
-function saidBy({
+/** An `evaluationError` counts as a reason: an authorizer failed, so the rules may be fine. */
+function readExplanation({
   denied,
   reason,
   evaluationError,
 }: NonNullable<Review['status']>): Pick<MissingAccess, 'reason' | 'isDenied'> {
-  // Each authorizer may say a line.
-  const words = [reason, evaluationError]
+  // Each authorizer may add a line.
+  const explanation = [reason, evaluationError]
     .map((text) => (typeof text === 'string' ? text.trim().replaceAll(/\s*\n\s*/g, '; ') : ''))
     .find((text) => text !== '');
   return {
-    ...(words === undefined ? {} : { reason: words }),
+    ...(explanation !== undefined && { reason: explanation }),
     ...(denied === true && { isDenied: true }),
   };
 }
@@ -174,15 +178,12 @@ const isList = (value: unknown): boolean => Array.isArray(value);
 const isStringList = (value: unknown): boolean =>
   Array.isArray(value) && value.every((each) => typeof each === 'string');
 
-/** Each once, however many rules ask for it. */
-function singleAccesses(rules: readonly AccessRule[]): readonly SingleAccess[] {
+/** An access that several rules ask for is listed once. */
+function expandRules(rules: readonly AccessRule[]): readonly SingleAccess[] {
   if (!isList(rules)) throw new TypeError('the access rules must be a list');
   for (const rule of rules) {
-    if (
-      ![rule?.apiGroups, rule?.resources, rule?.verbs, rule?.resourceNames ?? []].every(
-        isStringList,
-      )
-    ) {
+    const lists = [rule?.apiGroups, rule?.resources, rule?.verbs, rule?.resourceNames ?? []];
+    if (!lists.every(isStringList)) {
       throw new TypeError(`a rule needs apiGroups, resources and verbs: ${JSON.stringify(rule)}`);
     }
   }
@@ -203,17 +204,17 @@ function singleAccesses(rules: readonly AccessRule[]): readonly SingleAccess[] {
   return [...new Map(single.map((each) => [JSON.stringify(each), each])).values()];
 }
 
-/** One rule per resource, name and what was said about it. */
-function together(refusals: readonly Refusal[]): readonly MissingAccess[] {
+/** One rule per resource, name and explanation. */
+function mergeIntoRules(refusals: readonly Refusal[]): readonly MissingAccess[] {
   const rules = new Map<string, MissingAccess>();
-  for (const { group, resource, verb, name, ...said } of refusals) {
-    const key = JSON.stringify([group, resource, name, said]);
+  for (const { group, resource, verb, name, ...explanation } of refusals) {
+    const key = JSON.stringify([group, resource, name, explanation]);
     rules.set(key, {
       apiGroups: [group],
       resources: [resource],
       ...(name === undefined ? {} : { resourceNames: [name] }),
       verbs: [...(rules.get(key)?.verbs ?? []), verb],
-      ...said,
+      ...explanation,
     });
   }
   return [...rules.values()];
@@ -229,42 +230,41 @@ export class MissingAccessError extends Error {
     readonly missing: readonly MissingAccess[],
     readonly namespace: string | undefined,
   ) {
-    const what = missing.map(
-      ({ apiGroups, resources, verbs, resourceNames = [], reason, isDenied }) => {
-        const [group = ''] = apiGroups;
-        const [resource = ''] = resources;
-        const object = [resource, ...resourceNames].join(' ');
-        const why = [isDenied === true ? 'denied' : '', reason ?? '']
-          .filter((text) => text !== '')
-          .join(': ');
-        return `${verbs.join(', ')} ${object}${group === '' ? '' : ` of ${group}`}${why === '' ? '' : ` (${why})`}`;
-      },
-    );
-    super(
-      `may not ${what.join('; ')}${namespace === undefined ? '' : ` in namespace ${namespace}`}`,
-    );
+    const where = namespace === undefined ? '' : ` in namespace ${namespace}`;
+    super(`may not ${missing.map(describeMissingAccess).join('; ')}${where}`);
   }
 
   /** What to do about it. */
   get help(): string {
     const role =
       this.namespace === undefined ? 'a ClusterRole' : `a Role in namespace ${this.namespace}`;
-    const rules = (isDenied: boolean): string =>
-      JSON.stringify(
-        this.missing
-          .filter((each) => (each.isDenied === true) === isDenied)
-          .map(({ reason: _, isDenied: __, ...rule }) => rule),
+    const grantable = this.missing.filter(({ isDenied }) => isDenied !== true);
+    const denied = this.missing.filter(({ isDenied }) => isDenied === true);
+    const advice: string[] = [];
+    if (grantable.length > 0) advice.push(`bind ${role} with the rules ${formatRules(grantable)}`);
+    if (denied.length > 0) {
+      advice.push(
+        `no role overrides an explicit denial: ask the cluster administrator about ${formatRules(denied)}`,
       );
-    const granted = rules(false);
-    const denied = rules(true);
-    return [
-      ...(granted === '[]' ? [] : [`bind ${role} with the rules ${granted}`]),
-      ...(denied === '[]'
-        ? []
-        : [`no role overrides an explicit denial: ask the cluster administrator about ${denied}`]),
-    ].join('; ');
+    }
+    return advice.join('; ');
   }
 }
+
+/** For example `get, list machines of machine.sapcloud.io (denied: by policy)`. */
+function describeMissingAccess(missing: MissingAccess): string {
+  const { apiGroups, resources, verbs, resourceNames = [], reason, isDenied } = missing;
+  const [group = ''] = apiGroups;
+  const [resource = ''] = resources;
+  const object = [resource, ...resourceNames].join(' ');
+  const ofGroup = group === '' ? '' : ` of ${group}`;
+  const causes = [isDenied === true ? 'denied' : '', reason ?? ''].filter((text) => text !== '');
+  const why = causes.length === 0 ? '' : ` (${causes.join(': ')})`;
+  return `${verbs.join(', ')} ${object}${ofGroup}${why}`;
+}
+
+const formatRules = (missing: readonly MissingAccess[]): string =>
+  JSON.stringify(missing.map(({ reason: _, isDenied: __, ...rule }) => rule));
 
 /**
  * Checks that the client's user has the access that the rules describe. Call it before work starts.
