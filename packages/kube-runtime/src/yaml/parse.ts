@@ -1,4 +1,4 @@
-import { EVENT_ID, getScalarValue } from 'js-yaml/browser';
+import { type Event, EVENT_ID, getScalarValue } from 'js-yaml/browser';
 import { type Syntax, parseSyntax, YamlError } from './syntax.js';
 import { DocumentBuilder, startOf, type YamlOptions } from './values.js';
 
@@ -25,7 +25,7 @@ export function parseYamlDocuments(
   options: YamlOptions = {},
 ): readonly YamlDocument[] {
   const syntax = parseSyntax(text);
-  const createLineLookup = locator(syntax.text);
+  const locator = new FieldLocator(syntax.text);
   const documents: YamlDocument[] = [];
   // A document's value lies between an event that opens it and one that closes it.
   for (let next = 0; next < syntax.events.length;) {
@@ -33,7 +33,7 @@ export function parseYamlDocuments(
     const builder = new DocumentBuilder(syntax, first, options);
     documents.push({
       value: builder.value(),
-      line: createLineLookup(first, startOf(syntax.events[first])),
+      line: locator.forDocument(first, startOf(syntax.events[first])),
     });
     next = builder.next + 1;
   }
@@ -61,21 +61,26 @@ export function parseYaml(text: string, options: YamlOptions = {}): unknown {
 }
 
 /**
- * The syntax takes twenty times the memory of the text, so it is parsed again for the rare question
- * about a field.
+ * Finds the lines of fields. The syntax takes twenty times the memory of the text, so it is not
+ * kept, but parsed again for the rare question about a field.
  */
-function locator(text: string): (firstEvent: number, start: number) => YamlDocument['line'] {
-  const lineAt = lineFinder(text);
-  let syntax: Syntax | undefined;
-  return (firstEvent, start) => {
+class FieldLocator {
+  private readonly lineAt: (offset: number) => number;
+  private syntax: Syntax | undefined;
+
+  constructor(private readonly text: string) {
+    this.lineAt = lineFinder(text);
+  }
+
+  forDocument(firstEvent: number, startOffset: number): YamlDocument['line'] {
     let root: Place | undefined;
     return (path) => {
-      if (path.length === 0) return lineAt(start);
-      syntax ??= parseSyntax(text);
-      root ??= placesFrom(syntax, firstEvent);
-      return lineAt(findOffset(root, path));
+      if (path.length === 0) return this.lineAt(startOffset);
+      this.syntax ??= parseSyntax(this.text);
+      root ??= new PlaceReader(this.syntax, firstEvent).readPlace();
+      return this.lineAt(findOffset(root, path));
     };
-  };
+  }
 }
 
 /** Where a user would look for a field: at its key, or at the list item. */
@@ -84,34 +89,38 @@ interface Place {
   readonly members?: ReadonlyMap<string, Place>;
 }
 
-function placesFrom({ text, events }: Syntax, first: number): Place {
-  let next = first;
-  const takeEvent = () => {
-    const event = events[next];
-    next += 1;
-    return event;
-  };
-  const place = (): Place => {
-    const event = takeEvent();
+class PlaceReader {
+  /** @param next Index of the next event. */
+  constructor(
+    private readonly syntax: Syntax,
+    private next: number,
+  ) {}
+
+  /** Reads the next value, with all that is nested in it. */
+  readPlace(): Place {
+    const event = this.takeEvent();
     if (event?.type !== EVENT_ID.MAPPING && event?.type !== EVENT_ID.SEQUENCE) {
       return { offset: startOf(event) };
     }
     const members = new Map<string, Place>();
-    while (events[next]?.type !== EVENT_ID.POP) {
-      const key = event.type === EVENT_ID.MAPPING ? takeEvent() : undefined;
+    while (this.syntax.events[this.next]?.type !== EVENT_ID.POP) {
+      const key = event.type === EVENT_ID.MAPPING ? this.takeEvent() : undefined;
       if (key === undefined) {
-        members.set(String(members.size), place());
+        members.set(String(members.size), this.readPlace());
       } else {
-        members.set(key.type === EVENT_ID.SCALAR ? getScalarValue(text, key) : '', {
-          ...place(),
-          offset: startOf(key),
-        });
+        const name = key.type === EVENT_ID.SCALAR ? getScalarValue(this.syntax.text, key) : '';
+        members.set(name, { ...this.readPlace(), offset: startOf(key) });
       }
     }
-    next += 1;
+    this.next += 1;
     return { offset: event.start, members };
-  };
-  return place();
+  }
+
+  private takeEvent(): Event | undefined {
+    const event = this.syntax.events[this.next];
+    this.next += 1;
+    return event;
+  }
 }
 
 function findOffset(root: Place, path: readonly string[]): number {

@@ -45,13 +45,17 @@ export function errorAt(
 const maxDepth = 200;
 
 /** How many characters may be parsed again because of lines that are indented too little. */
-const maxRepeated = 50_000_000;
+const maxReparsed = 50_000_000;
 
-/** @throws YamlError */
+/**
+ * Where the parser refuses what kubectl accepts, the text is corrected and parsed again.
+ *
+ * @throws YamlError
+ */
 export function parseSyntax(given: string): Syntax {
   // A carriage return alone ends a line too.
   let text = given.includes('\r') ? given.replaceAll(/\r(?!\n)/g, '\n') : given;
-  for (let repeated = 0; ; repeated += text.length) {
+  for (let reparsed = 0; ; reparsed += text.length) {
     try {
       return { text, events: parseEvents(text, { maxDepth }) };
     } catch (error) {
@@ -59,11 +63,12 @@ export function parseSyntax(given: string): Syntax {
       const offset = Math.min(error.mark?.position ?? 0, text.length);
       // kubectl writes Unicode's separators of lines and paragraphs as they are, and goes on as
       // after any other line break.
-      const mended =
-        (error.reason === underIndented && indented(text, offset)) ||
+      const corrected =
+        (error.reason === underIndented && indentLine(text, offset)) ||
         text.replaceAll(/[\u2028\u2029]/g, '\n');
-      if (mended === text || repeated > maxRepeated) throw explained(text, offset, error.reason);
-      text = mended;
+      if (corrected === text || reparsed > maxReparsed)
+        throw explainError(text, offset, error.reason);
+      text = corrected;
     }
   }
 }
@@ -80,7 +85,7 @@ const lineFrom = (text: string, start: number): string =>
  * its key. The parser refuses that, so the line is moved to the right. A line such as `key: value`
  * is left alone: there it is more likely that a bracket was never closed.
  */
-function indented(text: string, offset: number): string | undefined {
+function indentLine(text: string, offset: number): string | undefined {
   const start = lineStart(text, offset);
   // The parser also takes a tab before or between brackets for indentation.
   const tab = text.lastIndexOf('\t', offset - 1);
@@ -93,23 +98,26 @@ function indented(text: string, offset: number): string | undefined {
 }
 
 /** Traces of copying from a web page, which the parser's own messages do not name. */
-const slips = [
-  [/^```/, 'the line is a Markdown code fence: remove it'],
-  [/^[^#]*\u00A0/, 'the line has a non-breaking space: replace it with a plain one'],
+const pasteMistakes = [
+  { pattern: /^```/, reason: 'the line is a Markdown code fence: remove it' },
+  {
+    pattern: /^[^#]*\u00A0/,
+    reason: 'the line has a non-breaking space: replace it with a plain one',
+  },
 ] as const;
 
-function explained(text: string, offset: number, reason: string): YamlError {
+function explainError(text: string, offset: number, reason: string): YamlError {
   if (reason.includes('maxDepth')) {
     return errorAt(text, offset, 'TOO_DEEP', 'the YAML is nested too deeply');
   }
-  // The parser may stumble only over the line that follows a slip.
+  // The parser may fail only at the line after such a mistake.
   const start = lineStart(text, offset);
   let above = start;
   do above = lineStart(text, Math.max(above - 1, 0));
   while (above > 0 && /^\s*(?:#|$)/.test(lineFrom(text, above)));
   for (const at of [start, above]) {
-    const slip = slips.find(([form]) => form.test(lineFrom(text, at)));
-    if (slip !== undefined) return errorAt(text, at, 'SYNTAX', slip[1]);
+    const mistake = pasteMistakes.find(({ pattern }) => pattern.test(lineFrom(text, at)));
+    if (mistake !== undefined) return errorAt(text, at, 'SYNTAX', mistake.reason);
   }
   // Some messages end with a piece of the text.
   return errorAt(text, offset, 'SYNTAX', reason.replace(/(?:: | ").*/s, ''));

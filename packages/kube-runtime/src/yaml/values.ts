@@ -81,7 +81,9 @@ export function startOf(event: Event | undefined): number {
  */
 export class DocumentBuilder {
   private readonly anchors: Anchors;
+  /** The keys and indexes that lead to the value that is being built. */
   private readonly path: string[] = [];
+  /** The size of all values so far, in characters, with aliases expanded. */
   private size = 0;
 
   /** @param next Index of the next event. */
@@ -142,19 +144,16 @@ export class DocumentBuilder {
   }
 
   private scalar(event: ScalarEvent, isKey: boolean): unknown {
-    const cut = getScalarValue(this.syntax.text, event);
-    const text = isKey ? cut : detached(cut);
+    const slice = getScalarValue(this.syntax.text, event);
+    const text = isKey ? slice : copyString(slice);
     this.size += text.length;
     if (event.tagStart >= 0) return this.tagged(event, text);
     if (event.style !== SCALAR_STYLE.PLAIN) return text;
     const value = this.plain(event, text);
     const { isString } = this.options;
-    return isString !== undefined &&
-      value !== text &&
-      isStringElsewhere(text) &&
-      (isKey || isString(this.path))
-      ? text
-      : value;
+    if (isString === undefined) return value;
+    const isAmbiguous = value !== text && isStringElsewhere(text);
+    return isAmbiguous && (isKey || isString(this.path)) ? text : value;
   }
 
   private plain(event: ScalarEvent, text: string): unknown {
@@ -180,8 +179,8 @@ export class DocumentBuilder {
     return value;
   }
 
-  /** Passes over the end of a list or map. */
-  private ends(): boolean {
+  /** Takes the next event if it ends a list or map. */
+  private takeEnd(): boolean {
     if (this.syntax.events[this.next]?.type !== EVENT_ID.POP) return false;
     this.next += 1;
     return true;
@@ -196,7 +195,7 @@ export class DocumentBuilder {
 
   private list(): unknown[] {
     const list: unknown[] = [];
-    while (!this.ends()) list.push(this.member(String(list.length)));
+    while (!this.takeEnd()) list.push(this.member(String(list.length)));
     return list;
   }
 
@@ -204,7 +203,7 @@ export class DocumentBuilder {
     const map: Record<string, unknown> = {};
     /** Keys that only a merge has set. */
     let merged: Set<string> | undefined;
-    while (!this.ends()) {
+    while (!this.takeEnd()) {
       const event = this.syntax.events[this.next];
       const key = this.value(true) as string | number | boolean | object | null;
       if (typeof key === 'object') {
@@ -219,14 +218,12 @@ export class DocumentBuilder {
         continue;
       }
       const name = String(key);
-      if (
-        Object.hasOwn(map, name) &&
-        merged?.delete(name) !== true &&
-        this.options.repeatedKeys !== true
-      ) {
+      const overridesMerge = merged?.delete(name) === true;
+      const isRepeated = Object.hasOwn(map, name) && !overridesMerge;
+      if (isRepeated && this.options.repeatedKeys !== true) {
         throw this.error(event, 'REPEATED_KEY', 'a key is given twice');
       }
-      set(map, name, this.member(name));
+      setOwn(map, name, this.member(name));
     }
     return map;
   }
@@ -244,7 +241,7 @@ export class DocumentBuilder {
       }
       for (const [name, value] of Object.entries(source)) {
         if (!Object.hasOwn(map, name)) merged.add(name);
-        set(map, name, value);
+        setOwn(map, name, value);
       }
     }
     return merged;
@@ -252,10 +249,11 @@ export class DocumentBuilder {
 }
 
 /** In V8, a piece of 13 characters or more keeps the whole text in memory. Joining makes a copy. */
-const detached = (piece: string): string =>
+const copyString = (piece: string): string =>
   piece.length < 13 ? piece : [piece[0], piece.slice(1)].join('');
 
-function set(map: Record<string, unknown>, name: string, value: unknown): void {
+/** Assigning to `__proto__` would change the prototype instead of adding a key. */
+function setOwn(map: Record<string, unknown>, name: string, value: unknown): void {
   if (name === '__proto__') {
     Object.defineProperty(map, name, {
       value,
