@@ -8,8 +8,8 @@ const refuse = (message: string): never => {
 };
 
 /**
- * One path segment. An empty name would address the whole collection, `.` and `..` another object
- * altogether, and none one called `undefined`.
+ * One path segment. An empty name would address the whole collection, `.` and `..` another object,
+ * and a missing name an object called `undefined`.
  */
 const segment = (text: string, what: string): string =>
   typeof text !== 'string' || text === '' || text === '.' || text === '..'
@@ -43,7 +43,8 @@ export const objectPath = (
   subresource?: string,
 ): string => {
   const { namespace, name } = reference ?? refuse(`the name of the ${resource.kind} is missing`);
-  return `${creationPath(resource, namespace)}/${segment(name, 'name')}${subresource === undefined ? '' : `/${segment(subresource, 'subresource')}`}`;
+  const path = `${creationPath(resource, namespace)}/${segment(name, 'name')}`;
+  return subresource === undefined ? path : `${path}/${segment(subresource, 'subresource')}`;
 };
 
 /** Appends the parameters that have a value. */

@@ -24,14 +24,8 @@ export async function readReplicas(
     async ({ uid, resource, object }): Promise<readonly (readonly [string, number])[]> => {
       try {
         const { metadata, spec } = await client.get<Workload>(resource, object, options);
-        return [
-          [
-            uid,
-            metadata?.uid === uid && metadata.deletionTimestamp === undefined
-              ? (spec?.replicas ?? 1)
-              : 0,
-          ],
-        ];
+        const exists = metadata?.uid === uid && metadata.deletionTimestamp === undefined;
+        return [[uid, exists ? (spec?.replicas ?? 1) : 0]];
       } catch (error) {
         if (!isKubeError(error) || (error.code !== 403 && error.code !== 404)) throw error;
         return error.code === 404 ? [[uid, 0]] : [];

@@ -4,16 +4,16 @@ import { sleep } from '../clock/sleep.js';
 import type { TimeLimit } from '../clock/time-limit.js';
 import { closedError, isConnectionLost } from './transport.js';
 
-const mostRetries = 10;
+const maximumRetries = 10;
 
-/** What one attempt came to. A failure with `waitSeconds` may be tried again after that time. */
+/** The result of an attempt. A failure with `waitSeconds` may be tried again after that time. */
 export type Attempt<T> =
   | { readonly value: T }
   | { readonly failure: unknown; readonly waitSeconds: number | undefined };
 
 /**
- * An overloaded or starting server says when to come back. Without `Retry-After`, the failure is
- * the caller's to judge.
+ * An overloaded or starting server says when to come back. Without `Retry-After`, the caller
+ * decides what to do.
  */
 export const waitAfterAnswer = (
   code: number,
@@ -40,7 +40,7 @@ export const withRetries = async <T>(
     const result = await attempt();
     if ('value' in result) return result.value;
     const wait = (result.waitSeconds ?? Infinity) * 1000;
-    if (retries === mostRetries || wait >= limit.left()) throw result.failure;
+    if (retries === maximumRetries || wait >= limit.left()) throw result.failure;
     const waiting = new AbortController();
     const listeners = [limit.signal, closing].map((signal) =>
       onAbort(signal, () => waiting.abort()),

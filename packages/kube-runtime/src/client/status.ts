@@ -62,20 +62,18 @@ export const buildStatusError = (
     readonly retryAfterSeconds?: number | undefined;
   },
 ): KubeError => {
-  const fields = asFields(status);
-  const isStatus = fields['kind'] === 'Status';
-  const details = asFields(isStatus ? fields['details'] : undefined);
-  const code = isStatus && typeof fields['code'] === 'number' ? fields['code'] : fallback.code;
+  const fields = asFields(status)['kind'] === 'Status' ? asFields(status) : {};
+  const details = asFields(fields['details']);
+  const code = typeof fields['code'] === 'number' ? fields['code'] : fallback.code;
   const seconds = details['retryAfterSeconds'];
   const retryAfterSeconds =
     fallback.retryAfterSeconds ??
     (typeof seconds === 'number' && seconds > 0 ? seconds : undefined);
-  const token = asFields(isStatus ? fields['metadata'] : undefined)['continue'];
+  const token = asFields(fields['metadata'])['continue'];
   return new KubeError({
     code,
-    reason:
-      (isStatus ? readBoundedString(fields['reason']) : undefined) ?? reasons[code] ?? 'Unknown',
-    message: (isStatus ? readBoundedString(fields['message']) : undefined) ?? fallback.message,
+    reason: readBoundedString(fields['reason']) ?? reasons[code] ?? 'Unknown',
+    message: readBoundedString(fields['message']) ?? fallback.message,
     causes: Array.isArray(details['causes']) ? details['causes'].map(readCause) : [],
     retryAfterSeconds: retryAfterSeconds && Math.min(retryAfterSeconds, longestRetryAfterSeconds),
     continue: typeof token === 'string' && token !== '' ? token : undefined,

@@ -1,11 +1,12 @@
-import { clientError, isKubeError, type KubeError } from './error.js';
+import { isRecord } from '../record.js';
+import { clientError, type KubeError } from './error.js';
 import type { KubeObject, Resource, WatchEvent } from './port.js';
 import { buildStatusError } from './status.js';
 
 const unreadable = (): KubeError =>
   clientError('ClientResponse', 'the watch sent a line that is not an event');
 
-/** May it be read as an object of Kubernetes? */
+/** Whether it is an object whose `metadata`, if it has any, is an object too. */
 export const isKubeObject = (value: unknown): value is KubeObject =>
   typeof value === 'object' &&
   value !== null &&
@@ -17,8 +18,8 @@ export function withKind<T extends KubeObject>(resource: Resource, object: T): T
   if (typeof object.kind === 'string' && typeof object.apiVersion === 'string') return object;
   const apiVersion =
     resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
-  // Entries of lists carry neither. Put first they take half the memory of fields that are added to
-  // a copy.
+  // List items have neither field. A copy that begins with them takes half the memory of one that
+  // gets them at its end.
   if (!('kind' in object) && !('apiVersion' in object)) {
     return { apiVersion, kind: resource.kind, ...object };
   }
@@ -55,16 +56,11 @@ export const parseWatchEvent = <T extends KubeObject>(
 const parseLine = (line: string): { readonly type: unknown; readonly object: KubeObject } => {
   try {
     const event: unknown = JSON.parse(line);
-    if (
-      typeof event === 'object' &&
-      event !== null &&
-      'object' in event &&
-      isKubeObject(event.object)
-    ) {
-      return { type: 'type' in event ? event.type : undefined, object: event.object };
+    if (isRecord(event) && isKubeObject(event['object'])) {
+      return { type: event['type'], object: event['object'] };
     }
-  } catch (failure) {
-    if (isKubeError(failure)) throw failure;
+  } catch {
+    // Reported below.
   }
   throw unreadable();
 };

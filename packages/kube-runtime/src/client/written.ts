@@ -29,15 +29,14 @@ export const patchBody = (resource: Resource, patch: Patch): unknown => {
       `a patch of a ${resource.kind} needs a type: ${Object.keys(patchTypes).join(', ')}`,
     );
   }
-  if (
-    patch.type === 'json'
-      ? !Array.isArray(patch.body)
-      : typeof patch.body !== 'object' || patch.body === null || Array.isArray(patch.body)
-  ) {
+  const needsList = patch.type === 'json';
+  const isValid = needsList ? Array.isArray(patch.body) : isRecord(patch.body);
+  if (!isValid) {
+    const expected = needsList ? 'a list' : 'an object';
     throw unsendable(
-      `the body of the ${patch.type} patch of a ${resource.kind} must be ${patch.type === 'json' ? 'a list' : 'an object'}`,
+      `the body of the ${patch.type} patch of a ${resource.kind} must be ${expected}`,
     );
   }
-  // Only this one is a whole object, and says which.
+  // Server-side apply takes a whole object, so it needs apiVersion and kind.
   return patch.type === 'apply' ? withKind(resource, patch.body) : patch.body;
 };

@@ -34,10 +34,11 @@ export function createServerClock(local: Clock = systemClock): ServerClock {
       const least = serverTime - local.monotonic();
       const most = least + resolutionMilliseconds + seconds * 1000;
       // Answers that agree narrow the range, so that the clock does not step back with a slow one.
-      const agrees = offset !== undefined && least <= offset.most && most >= offset.least;
-      offset = agrees
-        ? { least: Math.max(least, offset!.least), most: Math.min(most, offset!.most) }
-        : { least, most };
+      if (offset !== undefined && least <= offset.most && most >= offset.least) {
+        offset = { least: Math.max(least, offset.least), most: Math.min(most, offset.most) };
+      } else {
+        offset = { least, most };
+      }
     },
     now: () => {
       const now = local.now();

@@ -44,7 +44,7 @@ export type EvictionOutcome =
   /** The server is throttling requests, or a webhook has refused with 429. */
   | { readonly outcome: 'throttled'; readonly retryAfterSeconds: number; readonly message?: string }
   /**
-   * More than one budget covers the pod: the server evicts none of those, until somebody changes
+   * More than one budget covers the pod: the server evicts none of those, until a user changes
    * the budgets.
    */
   | { readonly outcome: 'severalBudgets'; readonly message: string }
@@ -61,7 +61,7 @@ export type EvictionOutcome =
       readonly mayRetry: boolean;
     };
 
-const customaryRetrySeconds = 5;
+const defaultRetrySeconds = 5;
 
 /**
  * A budget may refuse with 403 too: too many of its evictions are unconfirmed (`checkAndDecrement`,
@@ -69,7 +69,7 @@ const customaryRetrySeconds = 5;
  */
 const budgetRefused = /^poddisruptionbudgets?\.policy "([^"]+)" is forbidden/;
 
-const budgetIn = (error: KubeError): string | undefined =>
+const findBudgetName = (error: KubeError): string | undefined =>
   error.causes
     .filter(({ reason }) => reason === 'DisruptionBudget')
     .map(({ message }) => /^The disruption budget (\S+) /.exec(message ?? '')?.[1])
@@ -82,24 +82,20 @@ const isAboutBudgets = (error: KubeError): boolean =>
 
 /** Converts the error of a failed eviction to an outcome. `evictPod` does this for you. */
 export const evictionOutcomeOf = (error: KubeError): EvictionOutcome => {
-  const retryAfterSeconds = error.retryAfterSeconds ?? customaryRetrySeconds;
+  const retryAfterSeconds = error.retryAfterSeconds ?? defaultRetrySeconds;
   const { code, message, causes } = error;
   if (code === 404 && !message.includes('denied the request')) {
     return { outcome: 'gone', ...(!message.includes('" not found') && { message }) };
   }
   if (code === 409 && /UID in (the )?precondition/.test(message)) return { outcome: 'replaced' };
-  if (code === 429) {
-    return isAboutBudgets(error)
-      ? { outcome: 'blocked', budget: budgetIn(error), message, retryAfterSeconds }
-      : { outcome: 'throttled', message, retryAfterSeconds };
+  if ((code === 429 || code === 403) && isAboutBudgets(error)) {
+    return { outcome: 'blocked', budget: findBudgetName(error), message, retryAfterSeconds };
   }
+  if (code === 429) return { outcome: 'throttled', message, retryAfterSeconds };
   if (code === 500 && message.includes('more than one PodDisruptionBudget')) {
     return { outcome: 'severalBudgets', message };
   }
   if (code === 403) {
-    if (isAboutBudgets(error)) {
-      return { outcome: 'blocked', budget: budgetIn(error), message, retryAfterSeconds };
-    }
     return causes.some(({ reason }) => reason === 'NamespaceTerminating')
       ? { outcome: 'namespaceTerminating', retryAfterSeconds }
       : { outcome: 'forbidden', message };

@@ -5,7 +5,7 @@ type OptionCheck = (value: unknown) => boolean;
 /** Whether the option is a string that is not empty. */
 export const isText: OptionCheck = (value) => typeof value === 'string' && value !== '';
 
-/** Recognises by its methods what a factory is handed: a client, a log, a queue. */
+/** Whether the option is an object with these methods, such as a client or a logger. */
 export const has =
   (...methods: readonly string[]): OptionCheck =>
   (value) =>

@@ -35,7 +35,7 @@ export interface LoggerOptions {
   readonly destination?: { write(line: string): void } | undefined;
 }
 
-/** Not `key`: that is what a work queue calls its items. */
+/** `key` is not redacted, because the items of a work queue are logged under that name. */
 const secretNames = [
   'token',
   'password',
@@ -51,8 +51,8 @@ const secretNames = [
 const secretPaths = secretNames.flatMap((name) => [name, `*.${name}`, `*.*.${name}`]);
 
 /**
- * An error as facts: a client's error with its code and reason, any other with name, message and
- * stack, and never whatever else hangs on it.
+ * Logs a client's error with its code and reason, and any other with its stack. An error's further
+ * properties are never logged.
  */
 const errorFields = (error: unknown): unknown => {
   if (isKubeError(error)) {

@@ -32,16 +32,18 @@ export function describeStartFailure(error: unknown): string {
       .map((problem) => `${error.code}: ${describeConfigProblem(problem)}\n  help: ${problem.help}`)
       .join('\n');
   }
-  const [what, help] = causeAndHelp(error);
-  return `${what}\n  help: ${help}`;
+  const [cause, help] = explain(error);
+  return `${cause}\n  help: ${help}`;
 }
 
-function causeAndHelp(error: unknown): readonly [string, string] {
+type Explanation = readonly [cause: string, help: string];
+
+function explain(error: unknown): Explanation {
   if (error instanceof MissingAccessError) {
     return [`${error.code}: API server: ${error.message}`, error.help];
   }
   if (error instanceof StartError) return [`${error.code}: ${error.message}`, error.facts.help];
-  if (isKubeError(error)) return causeAndHelpOfServer(error);
+  if (isKubeError(error)) return explainKubeError(error);
   const {
     message = 'unknown',
     path,
@@ -71,15 +73,18 @@ function causeAndHelp(error: unknown): readonly [string, string] {
 }
 
 /** Blames the kubeconfig only if it is unusable, or the server rejects its user. */
-function causeAndHelpOfServer({ code, reason, message }: KubeError): readonly [string, string] {
-  const ours = (help: string) => [`${reason}: kubeconfig: ${message}`, help] as const;
-  if (reason === 'ClientConfiguration') return ours('fix the kubeconfig or use another one');
+function explainKubeError({ code, reason, message }: KubeError): Explanation {
+  const blameKubeconfig = (help: string) => [`${reason}: kubeconfig: ${message}`, help] as const;
+  if (reason === 'ClientConfiguration')
+    return blameKubeconfig('fix the kubeconfig or use another one');
   if (reason === 'ClientCredentials') {
-    return ours('check that the login plugin runs, and that the credential files are readable');
+    return blameKubeconfig(
+      'check that the login plugin runs, and that the credential files are readable',
+    );
   }
-  if (code === 401) return ours('renew the credentials, or use another kubeconfig');
+  if (code === 401) return blameKubeconfig('renew the credentials, or use another kubeconfig');
   if (code === 403) {
-    return ours(
+    return blameKubeconfig(
       'if the API server has just started, try again; otherwise grant this access, or use another kubeconfig',
     );
   }

@@ -60,6 +60,7 @@ export function defineConfig<Config>(
     return value as Config;
   };
   const parse = (text: string, object: string): Config => {
+    // The first pass finds the fields whose `no` or `on` the schema refuses as a boolean.
     const refused = problems(parseConfigYaml(text, object, () => false) ?? {});
     const isString = (steps: readonly string[]): boolean =>
       refused.some(({ path }) => path !== undefined && isWithin(formatPath(steps), path));
@@ -112,16 +113,21 @@ function describeSchemaError({
     const help = `known fields: ${Object.keys(schema.properties ?? {}).join(', ')}`;
     return [{ path: formatPath([...steps, name]), detail: 'is not a known field', help }];
   }
-  const expected =
-    schema.title ??
-    (schema.enum && `one of ${schema.enum.join(', ')}`) ??
-    (keyword === 'type' && typeNames[String(schema.type)]);
-  const detail = `${expected ? `must be ${expected}` : message}${schema.writeOnly ? '' : `, got ${describeValue(data)}`}`;
+  const expected = describeExpected(schema, keyword);
+  const requirement = expected ? `must be ${expected}` : message;
+  const actual = schema.writeOnly ? '' : `, got ${describeValue(data)}`;
+  const detail = `${requirement}${actual}`;
   const help =
     schema.type === 'string' && typeof data === 'number'
       ? 'put the value in quotes'
       : (schema.description ?? 'correct the value');
   return [{ ...(steps.length > 0 && { path: formatPath(steps) }), detail, help }];
+}
+
+function describeExpected(schema: ConfigSchema, keyword: string): string | undefined {
+  const choices = schema.enum && `one of ${schema.enum.join(', ')}`;
+  const typeName = keyword === 'type' ? typeNames[String(schema.type)] : undefined;
+  return schema.title ?? choices ?? typeName;
 }
 
 const typeNames: Readonly<Record<string, string>> = {

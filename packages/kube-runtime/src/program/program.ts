@@ -151,11 +151,11 @@ async function serve<Config extends CommonConfig>(
   }
   const metrics = createMetrics({ program: name, version, withProcess: port !== undefined });
   let probes: ProbeServer | undefined;
-  const first: readonly ShutdownStep[] = [
+  const beforeCleanups: readonly ShutdownStep[] = [
     { name: 'readiness', stop: () => probes?.setStopping() },
     { name: 'program', stop: () => running },
   ];
-  const steps = [...first, { name: 'probes', stop: () => probes?.stop() }];
+  const steps = [...beforeCleanups, { name: 'probes', stop: () => probes?.stop() }];
   // Before any work: as process 1 of a container, Node ignores signals that have no handler.
   const { signal, begin } = onShutdown({
     log,
@@ -178,7 +178,8 @@ async function serve<Config extends CommonConfig>(
       return probes?.url;
     },
     defer: (step, stop) => {
-      steps.splice(first.length, 0, { name: step, stop });
+      // The shutdown reads `steps` when it runs. The latest cleanup goes first.
+      steps.splice(beforeCleanups.length, 0, { name: step, stop });
     },
   });
   await begin('the program ended', (await running) ?? 0);

@@ -1,6 +1,6 @@
 import type { checkServerIdentity } from 'node:tls';
 
-/** What TLS needs to know; the same words as in `tls.connect`. */
+/** A subset of the options of `tls.connect`. */
 export interface TlsFacts {
   readonly ca?: string | Buffer;
   readonly cert?: string | Buffer;
@@ -10,13 +10,13 @@ export interface TlsFacts {
   readonly rejectUnauthorized?: boolean;
 }
 
-/** What one request is allowed with. */
+/** The headers and TLS options that authenticate one request. */
 export interface Credentials {
   readonly headers: Readonly<Record<string, string | readonly string[]>>;
   readonly tls: TlsFacts;
 }
 
-/** The way to one API server. */
+/** The address of one API server, and the source of its credentials. */
 export interface Access {
   /** The kubeconfig files that it was read from, for errors. */
   readonly kubeconfig?: string;
@@ -24,7 +24,7 @@ export interface Access {
   /** Wins over the environment's proxy. */
   readonly proxyUrl?: string | undefined;
   readonly disableCompression?: boolean | undefined;
-  /** Of the kubeconfig's context. */
+  /** The namespace that the kubeconfig's context names. */
   readonly namespace?: string | undefined;
   /**
    * Asked before every request, so that rotated tokens and certificates take effect. `rejected`

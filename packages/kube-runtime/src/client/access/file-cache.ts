@@ -1,10 +1,10 @@
+import { type Clock, systemClock } from '../../clock/clock.js';
 import { describeReadFailure, readTextFile } from '../../text/read-text-file.js';
 import { clientError } from '../error.js';
-import { type Clock, systemClock } from '../../clock/clock.js';
 
 /**
- * Mounted tokens and certificates are swapped in place; a minute is what other clients allow, ten
- * seconds costs nothing.
+ * Mounted tokens and certificates are replaced in place. Other clients cache them for a minute, but
+ * reading more often costs next to nothing.
  */
 const freshMilliseconds = 10_000;
 

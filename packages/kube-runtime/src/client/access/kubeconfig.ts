@@ -2,7 +2,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { isRecord } from '../../record.js';
 import { describeReadFailure, readTextFile } from '../../text/read-text-file.js';
 import { YamlError } from '../../yaml/syntax.js';
-import { unusableConfig, isKubeError } from '../error.js';
+import { isKubeError, unusableConfig } from '../error.js';
 import { checkTarget } from './check-target.js';
 import { firstDocument } from './document.js';
 import type { ExecPlugin } from './exec-plugin.js';
@@ -58,7 +58,7 @@ export interface KubeconfigTarget {
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Go reads null as an empty value: a field is then absent, and an argument is the empty string. */
-const asInGo = (value: unknown, field: string): unknown => {
+const replaceNulls = (value: unknown, field: string): unknown => {
   if (field === 'extensions' && Array.isArray(value)) return value.filter((item) => item !== null);
   if (field === 'args' && Array.isArray(value)) return value.map((item: unknown) => item ?? '');
   return ['exec', 'as-user-extra'].includes(field) && isRecord(value) ? withoutEmpty(value) : value;
@@ -68,7 +68,7 @@ const asInGo = (value: unknown, field: string): unknown => {
 const withoutEmpty = (fields: Fields): Fields =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([field, value]) =>
-      value === null || value === '' ? [] : [[field, asInGo(value, field)]],
+      value === null || value === '' ? [] : [[field, replaceNulls(value, field)]],
     ),
   );
 
@@ -76,7 +76,7 @@ const withoutEmpty = (fields: Fields): Fields =>
  * `[{name, cluster: {…}}]` as a map; of two entries with one name the first counts. A missing name
  * is the empty one.
  */
-const named = <T>(list: unknown, key: string): ReadonlyMap<string, T> => {
+const indexByName = <T>(list: unknown, key: string): ReadonlyMap<string, T> => {
   const entries = new Map<string, T>();
   for (const entry of Array.isArray(list) ? list.filter(isRecord) : []) {
     const name = entry['name'] ?? '';
@@ -115,12 +115,9 @@ const mapValues = <T, R>(
  */
 const withPluginPath = (user: KubeconfigUser, directory: string | undefined): KubeconfigUser => {
   const command = user.exec?.command;
-  return directory === undefined ||
-    typeof command !== 'string' ||
-    !command.includes('/') ||
-    isAbsolute(command)
-    ? user
-    : { ...user, exec: { ...user.exec, command: join(directory, command) } };
+  if (directory === undefined || typeof command !== 'string') return user;
+  if (!command.includes('/') || isAbsolute(command)) return user;
+  return { ...user, exec: { ...user.exec, command: join(directory, command) } };
 };
 
 /**
@@ -131,13 +128,14 @@ export const parseKubeconfig = (text: string, directory?: string): Kubeconfig =>
   const current = document['current-context'];
   return {
     ...(typeof current === 'string' && current !== '' && { 'current-context': current }),
-    clusters: mapValues(named<KubeconfigCluster>(document['clusters'], 'cluster'), (cluster) =>
-      withAbsolutePaths(cluster, directory),
+    clusters: mapValues(
+      indexByName<KubeconfigCluster>(document['clusters'], 'cluster'),
+      (cluster) => withAbsolutePaths(cluster, directory),
     ),
-    users: mapValues(named<KubeconfigUser>(document['users'], 'user'), (user) =>
+    users: mapValues(indexByName<KubeconfigUser>(document['users'], 'user'), (user) =>
       withPluginPath(withAbsolutePaths(user, directory), directory),
     ),
-    contexts: named<KubeconfigContext>(document['contexts'], 'context'),
+    contexts: indexByName<KubeconfigContext>(document['contexts'], 'context'),
   };
 };
 

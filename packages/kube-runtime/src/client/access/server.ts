@@ -105,14 +105,15 @@ const impersonationHeaders = (who: Impersonation | undefined): Credentials['head
         ),
       };
 
-const authorization = async (
+const readAuthorization = async (
   server: ServerOptions,
   files: FileCache,
 ): Promise<Credentials['headers']> => {
   // A file wins over an inline token, as in client-go: it is the one that gets renewed.
-  const renewed = server.tokenFile === undefined ? undefined : files.read(server.tokenFile);
-  const token =
-    (await (server.token ? renewed?.catch(() => undefined) : renewed))?.trim() || server.token;
+  const reading = server.tokenFile === undefined ? undefined : files.read(server.tokenFile);
+  // An unreadable file is an error only if there is no inline token to fall back on.
+  const fileToken = await (server.token ? reading?.catch(() => undefined) : reading);
+  const token = fileToken?.trim() || server.token;
   if (token !== undefined && token !== '') return { Authorization: `Bearer ${token}` };
   if (server.username === undefined) return {};
   return {
@@ -121,7 +122,7 @@ const authorization = async (
 };
 
 /** TLS does not allow an address as the name that a client asks for. */
-const expecting = (name: string): TlsFacts =>
+const serverNameOptions = (name: string): TlsFacts =>
   isIP(name) === 0
     ? { servername: name }
     : {
@@ -132,19 +133,19 @@ const expecting = (name: string): TlsFacts =>
 /** TLS ignores what is outside the PEM markers, so a bundle's comments may have any encoding. */
 const readPem = (path: string): Promise<string> => readFile(path, 'utf8');
 
-const tls = async (server: ServerOptions, files: FileCache): Promise<TlsFacts> => {
-  const either = async (data: string | undefined, file: string | undefined) =>
+const readTlsFacts = async (server: ServerOptions, files: FileCache): Promise<TlsFacts> => {
+  const dataOrFile = async (data: string | undefined, file: string | undefined) =>
     data ?? (file === undefined ? undefined : await files.read(file, readPem));
   const ca =
-    (await either(server.caData, server.caFile)) ??
+    (await dataOrFile(server.caData, server.caFile)) ??
     (server.insecure === true ? undefined : await systemRoots());
-  const cert = await either(server.certificate, server.certificateFile);
-  const key = cert === undefined ? undefined : await either(server.key, server.keyFile);
+  const cert = await dataOrFile(server.certificate, server.certificateFile);
+  const key = cert === undefined ? undefined : await dataOrFile(server.key, server.keyFile);
   return {
     ...(ca !== undefined && { ca }),
     ...(cert !== undefined && { cert }),
     ...(key !== undefined && { key }),
-    ...(server.serverName !== undefined && expecting(server.serverName)),
+    ...(server.serverName !== undefined && serverNameOptions(server.serverName)),
     ...(server.insecure === true && { rejectUnauthorized: false }),
   };
 };
@@ -160,10 +161,10 @@ export const accessToServer = (server: ServerOptions): Access => {
       if (rejected) files.forget();
       return {
         headers: {
-          ...(await authorization(server, files)),
+          ...(await readAuthorization(server, files)),
           ...impersonationHeaders(server.impersonate),
         },
-        tls: isSecure ? await tls(server, files) : {},
+        tls: isSecure ? await readTlsFacts(server, files) : {},
       };
     },
   };

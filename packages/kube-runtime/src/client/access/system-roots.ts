@@ -21,28 +21,28 @@ type ListRoots = (type: 'default' | 'system') => readonly string[];
 /** Missing in older releases of Node. */
 const { getCACertificates } = tls as { readonly getCACertificates?: ListRoots };
 
-let known: Promise<string | undefined> | undefined;
+let cachedRoots: Promise<string | undefined> | undefined;
 
 /**
  * Authorities for a server whose kubeconfig names none: those of Node, and those of the operating
- * system, as kubectl has them. A company's own authority is mostly among the latter alone.
+ * system, as kubectl has them. Usually, only the system has a company's own authority.
  * Undefined where the system has none: Node's own then count anyway.
  */
 export const systemRoots = (): Promise<string | undefined> => {
-  known ??= readRoots(process.env, getCACertificates);
-  return known;
+  cachedRoots ??= readRoots(process.env, getCACertificates);
+  return cachedRoots;
 };
 
 export const readRoots = async (
   env: NodeJS.ProcessEnv,
-  listed: ListRoots | undefined,
+  listRoots: ListRoots | undefined,
 ): Promise<string | undefined> => {
-  if (listed !== undefined) {
-    return [...new Set([...listed('default'), ...listed('system')])].join('\n');
+  if (listRoots !== undefined) {
+    return [...new Set([...listRoots('default'), ...listRoots('system')])].join('\n');
   }
   const ofSystem = [
     ...(await readFirstFile(env['SSL_CERT_FILE'] ? [env['SSL_CERT_FILE']] : bundles)),
-    ...(await allIn(env['SSL_CERT_DIR'])),
+    ...(await readDirectories(env['SSL_CERT_DIR'])),
   ];
   if (ofSystem.length === 0) return undefined;
   // Node leaves its own authorities and those of this variable out as soon as it is given any.
@@ -77,7 +77,7 @@ const readFirstFile = async (paths: readonly string[]): Promise<readonly string[
   return [];
 };
 
-const allIn = async (directories = ''): Promise<readonly string[]> => {
+const readDirectories = async (directories = ''): Promise<readonly string[]> => {
   const read = async (directory: string) => {
     const names = await readdir(directory).catch(() => []);
     return Promise.all(names.map((name) => tryReadFile(join(directory, name))));

@@ -43,13 +43,10 @@ export const proxyFor = (server: URL, env: Environment, proxyUrl?: string): Prox
   // Unlike kubectl, we send credentials over plain HTTP to this host, also under a name such as
   // `api.localhost`.
   if (name === 'HTTP_PROXY' && isLoopback(server.hostname)) return undefined;
+  if (server.hostname === 'localhost') return undefined;
   const exceptions = `127.0.0.0/8,::1,${variable('NO_PROXY')}`.toLowerCase().split(',');
-  if (
-    server.hostname === 'localhost' ||
-    exceptions.some((exception) => matches(server, exception.trim()))
-  ) {
-    return undefined;
-  }
+  const isException = exceptions.some((exception) => matches(server, exception.trim()));
+  if (isException) return undefined;
   return readProxy(text.includes('://') ? text : `http://${text}`, name);
 };
 
@@ -101,7 +98,7 @@ const isInNetwork = (address: string, network: string, bits?: number): boolean =
   return list.check(address, familyOf(address));
 };
 
-/** The header with which an HTTP proxy is asked. */
+/** The header that logs in to an HTTP proxy. */
 export const loginHeaders = ({ login }: Proxy): Record<string, string> =>
   login === undefined
     ? {}
