@@ -75,8 +75,9 @@ function explain(error: unknown): Explanation {
 /** Blames the kubeconfig only if it is unusable, or the server rejects its user. */
 function explainKubeError({ code, reason, message }: KubeError): Explanation {
   const blameKubeconfig = (help: string) => [`${reason}: kubeconfig: ${message}`, help] as const;
-  if (reason === 'ClientConfiguration')
+  if (reason === 'ClientConfiguration') {
     return blameKubeconfig('fix the kubeconfig or use another one');
+  }
   if (reason === 'ClientCredentials') {
     return blameKubeconfig(
       'check that the login plugin runs, and that the credential files are readable',

@@ -66,8 +66,9 @@ export function parseSyntax(given: string): Syntax {
       const corrected =
         (error.reason === underIndented && indentLine(text, offset)) ||
         text.replaceAll(/[\u2028\u2029]/g, '\n');
-      if (corrected === text || reparsed > maxReparsed)
+      if (corrected === text || reparsed > maxReparsed) {
         throw explainError(text, offset, error.reason);
+      }
       text = corrected;
     }
   }

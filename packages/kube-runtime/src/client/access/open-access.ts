@@ -58,8 +58,9 @@ export const openAccess = async (
   const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) =>
     accessToTarget(target, env),
   );
-  if (access === undefined)
+  if (access === undefined) {
     throw unusableConfig(`there is no kubeconfig at ${kubeconfig}`, kubeconfig);
+  }
   return access;
 };
 

@@ -74,8 +74,9 @@ export const quotedAddress = (text: string): string =>
 
 /** Checks the address of an API server. */
 export const serverUrl = (text: string, insecure: boolean): URL => {
-  if (!URL.canParse(text))
+  if (!URL.canParse(text)) {
     throw unusableConfig(`the server address ${quotedAddress(text)} is not a URL`);
+  }
   const url = new URL(text);
   if (url.protocol !== 'https:' && url.protocol !== 'http:') {
     throw unusableConfig(`the server address ${url.origin} is neither https nor http`);
