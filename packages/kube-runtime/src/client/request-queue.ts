@@ -30,7 +30,11 @@ export class RequestQueue {
    *
    * @throws if the queue is closed or the signal has aborted already.
    */
-  add({ signal, isWatch }: WireRequest, send: Entry['send'], reject: Entry['reject']): void {
+  add(
+    { signal, isWatch }: Pick<WireRequest, 'signal' | 'isWatch'>,
+    send: Entry['send'],
+    reject: Entry['reject'],
+  ): void {
     if (this.isClosed) throw closedError();
     signal.throwIfAborted();
     const stopListening = onAbort(signal, () => this.cancel(entry, new Error('aborted')));
