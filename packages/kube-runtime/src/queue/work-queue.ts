@@ -103,7 +103,8 @@ class KeyQueue {
   /** Resolvers of the calls of `take` that wait for a key. */
   private readonly idleWorkers = new Fifo<(key: string | undefined) => void>();
   private isShutDown = false;
-  private resolveShutDown: (() => void) | undefined;
+  /** Resolvers of the calls of `shutDown` that wait for the last running key. */
+  private readonly shutDownCallers: (() => void)[] = [];
 
   constructor(
     private readonly clock: Clock,
@@ -145,7 +146,8 @@ class KeyQueue {
     const dirtyPriority = this.dirty.get(key);
     this.dirty.delete(key);
     if (dirtyPriority !== undefined) this.add(key, dirtyPriority);
-    if (this.processing.size === 0) this.resolveShutDown?.();
+    if (this.processing.size > 0) return;
+    for (const resolve of this.shutDownCallers.splice(0)) resolve();
   }
 
   shutDown(): Promise<void> {
@@ -156,7 +158,7 @@ class KeyQueue {
     while (this.idleWorkers.size > 0) this.idleWorkers.shift()?.(undefined);
     if (this.processing.size === 0) return Promise.resolve();
     return new Promise((resolve) => {
-      this.resolveShutDown = resolve;
+      this.shutDownCallers.push(resolve);
     });
   }
 

@@ -123,6 +123,26 @@ describe('exec plugins', () => {
     );
   });
 
+  it('fail the request, and not the program, if no file descriptor is free', async () => {
+    const { tlsUrl } = await startServer();
+    const script = `
+      import { openSync } from 'node:fs';
+      import { createKubeClient } from ${JSON.stringify(builtClient)};
+      const client = await createKubeClient({ userAgent: 'spec/1', kubeconfig: process.argv[1] });
+      const { stdout } = process;
+      try { for (;;) openSync('/dev/null'); } catch {}
+      await client.get(${JSON.stringify(nodes)}, { name: 'worker-1' }).catch(({ message }) => {
+        stdout.write(message);
+      });
+      await client.close();`;
+    const config = kubeconfig(tlsUrl, { exec: { command: '/bin/true' } });
+    const program = [process.execPath, '--input-type=module', '--eval', script, config];
+    const limited = ['-c', 'ulimit -n 256 && exec "$@"', 'sh', ...program];
+    expect((await promisify(execFile)('/bin/sh', limited)).stdout).toBe(
+      'the credential plugin /bin/true did not start: EMFILE',
+    );
+  });
+
   it('that must ask a user fail at once without a terminal', async () => {
     const { tlsUrl } = await startServer();
     const { script, runs } = await plugin('asking', '{"token":"NUMBER"}');

@@ -207,6 +207,15 @@ describe('shutdown', () => {
     queue.done('waiting');
     await down;
   });
+
+  it('ends for each caller', async () => {
+    const { queue } = open();
+    queue.add('running');
+    await queue.take();
+    const calls = [queue.shutDown(), queue.shutDown()];
+    queue.done('running');
+    expect(await Promise.all(calls)).toHaveLength(2);
+  });
 });
 
 describe('large queues', () => {

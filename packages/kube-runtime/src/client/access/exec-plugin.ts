@@ -1,6 +1,5 @@
 // Runs the credential plugin of a kubeconfig as a child process.
-import { type ChildProcessByStdio, spawn } from 'node:child_process';
-import type { Readable } from 'node:stream';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { systemClock } from '../../clock/clock.js';
 import { onAbort } from '../../clock/on-abort.js';
 import { clientError, type KubeError } from '../error.js';
@@ -73,14 +72,12 @@ export const runPlugin = (
     });
   });
 
-type PluginProcess = ChildProcessByStdio<null, Readable, null>;
-
 function spawnPlugin(
   plugin: ExecPlugin,
   cluster: object | undefined,
   environment: Environment,
   signal: AbortSignal,
-): PluginProcess {
+): ChildProcess {
   const { command, args, env, apiVersion = 'client.authentication.k8s.io/v1' } = plugin;
   if (command === undefined || command === '') {
     throw clientError(
@@ -107,10 +104,11 @@ function spawnPlugin(
 }
 
 /** Returns a list that grows as the output arrives. */
-function collectOutput(child: PluginProcess, onTooMuch: () => void): readonly Buffer[] {
+function collectOutput(child: ChildProcess, onTooMuch: () => void): readonly Buffer[] {
   const chunks: Buffer[] = [];
   let size = 0;
-  child.stdout.on('data', (chunk: Buffer) => {
+  // Without a free file descriptor, the child has no output, and reports an error later.
+  child.stdout?.on('data', (chunk: Buffer) => {
     size += chunk.length;
     if (size > maximumOutputBytes) onTooMuch();
     else chunks.push(chunk);
@@ -118,9 +116,9 @@ function collectOutput(child: PluginProcess, onTooMuch: () => void): readonly Bu
   return chunks;
 }
 
-function kill(child: PluginProcess): void {
+function kill(child: ChildProcess): void {
   child.kill('SIGKILL');
   // What the plugin started may hold its output open after it, and would keep this process alive.
-  child.stdout.destroy();
+  child.stdout?.destroy();
   child.unref();
 }
