@@ -11,6 +11,7 @@ interface FailedRequest {
   readonly message: string;
   /** The kubeconfig file, if the fault is in it. */
   readonly kubeconfig?: string;
+  readonly involvesProxy?: boolean;
 }
 
 /** A command checked its RBAC permissions before it started, and some are missing. */
@@ -65,9 +66,8 @@ export const isFailedRequest = (error: unknown): error is FailedRequest =>
 const isMissingAccess = (error: unknown): error is MissingAccess =>
   error instanceof Error && error.name === 'MissingAccessError' && 'help' in error;
 
-function refusalHelp({ code, reason, message }: FailedRequest): string {
-  const mentionsProxy = /through the proxy|^HTTPS?_PROXY/.test(message);
-  if (code === noHttpStatus && mentionsProxy) {
+function refusalHelp({ code, reason, message, involvesProxy }: FailedRequest): string {
+  if (involvesProxy) {
     const otherCause = reason === 'ClientTimeout' ? '--request-timeout' : 'the server';
     return `check the proxy (HTTPS_PROXY, NO_PROXY, or proxy-url in the kubeconfig) and ${otherCause}`;
   }

@@ -2,7 +2,7 @@ import { type Clock } from '../clock/clock.js';
 import { startTimeLimit, type TimeLimit } from '../clock/time-limit.js';
 import { isRecord } from '../record.js';
 import { type Answer, readAnswer, type WireAnswer } from './answer.js';
-import { clientError, type KubeError } from './error.js';
+import { blameProxy, clientError, type KubeError } from './error.js';
 import type { CallOptions } from './port.js';
 import { ProxyError } from './proxy/agent.js';
 import { type Attempt, waitAfterAnswer, waitAfterFailure, withRetries } from './retry.js';
@@ -98,9 +98,12 @@ export class Caller {
   /** A proxy that was set for other traffic is easily overlooked, so the error names it. */
   toKubeError(failure: unknown, what: string, limit: TimeLimit): KubeError {
     const { proxy } = this.transport;
-    const mustNameProxy = proxy !== undefined && !(failure instanceof ProxyError);
-    const subject = mustNameProxy ? `${what} through the proxy ${proxy}` : what;
-    return buildFailureError(failure, subject, limit);
+    if (proxy === undefined) return buildFailureError(failure, what, limit);
+
+    const subject = failure instanceof ProxyError ? what : `${what} through the proxy ${proxy}`;
+    const error = buildFailureError(failure, subject, limit);
+    // A refusal of the server, or a fault of the credentials, is passed on as it is.
+    return error === failure ? error : blameProxy(error);
   }
 
   close(): void {

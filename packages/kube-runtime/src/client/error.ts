@@ -25,6 +25,8 @@ export interface KubeErrorFacts {
   readonly continue?: string | undefined;
   /** The kubeconfig file that has the fault. Merged files are listed as in `KUBECONFIG`. */
   readonly kubeconfig?: string | undefined;
+  /** No answer came through the configured proxy, or its address is invalid. */
+  readonly involvesProxy?: boolean | undefined;
 }
 
 /**
@@ -39,6 +41,7 @@ export class KubeError extends Error implements KubeErrorFacts {
   readonly retryAfterSeconds: number | undefined;
   declare readonly continue?: string | undefined;
   declare readonly kubeconfig?: string | undefined;
+  declare readonly involvesProxy?: boolean | undefined;
 
   constructor(
     facts: Omit<KubeErrorFacts, 'causes' | 'retryAfterSeconds'> & Partial<KubeErrorFacts>,
@@ -50,6 +53,7 @@ export class KubeError extends Error implements KubeErrorFacts {
     this.retryAfterSeconds = facts.retryAfterSeconds;
     if (facts.continue !== undefined) this.continue = facts.continue;
     if (facts.kubeconfig !== undefined) this.kubeconfig = facts.kubeconfig;
+    if (facts.involvesProxy !== undefined) this.involvesProxy = facts.involvesProxy;
   }
 }
 
@@ -76,3 +80,7 @@ export const clientError = (
 
 export const unusableConfig = (message: string, kubeconfig?: string): KubeError =>
   clientError('ClientConfiguration', message, kubeconfig);
+
+/** Marks an error from `clientError` as one for which a proxy may be to blame. */
+export const blameProxy = ({ code, reason, message }: KubeError): KubeError =>
+  new KubeError({ code, reason, message, involvesProxy: true });

@@ -43,7 +43,7 @@ it.each([
 it('says which waiting pod goes last', () => {
   const critical = pod('dns', { priority: 2e9, priorityClassName: 'system-cluster-critical' });
   const time = { since, timeoutMilliseconds: 600_000 };
-  const { waiting } = planDrain({ ...drain, pods: [pod('web'), critical], time });
+  const { waiting } = planDrain({ ...drain, pods: [pod('web'), critical], force: undefined, time });
   expect(waiting.filter(({ goesLast }) => goesLast).map(({ pod: name }) => name)).toEqual([
     'shop/dns',
   ]);

@@ -33,8 +33,8 @@ async function inFile<T>(kubeconfig: string, step: () => T | Promise<T>): Promis
     return await step();
   } catch (failure) {
     if (!isKubeError(failure)) throw failure;
-    const { code, reason, message } = failure;
-    throw new KubeError({ code, reason, message, kubeconfig });
+    const { code, reason, message, involvesProxy } = failure;
+    throw new KubeError({ code, reason, message, involvesProxy, kubeconfig });
   }
 }
 

@@ -1,7 +1,7 @@
 import { BlockList, isIP } from 'node:net';
 import { domainToASCII } from 'node:url';
 import { isLoopback } from '../access/server.js';
-import { unusableConfig } from '../error.js';
+import { blameProxy, unusableConfig } from '../error.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -65,9 +65,8 @@ const readProxy = (text: string, source: string): Proxy => {
   } catch {
     // Reported below.
   }
-  throw unusableConfig(
-    `${source} is not an http, https or socks5 URL; write it as http://user:password@host:port, with special characters percent-encoded`,
-  );
+  const message = `${source} is not an http, https or socks5 URL; write it as http://user:password@host:port, with special characters percent-encoded`;
+  throw blameProxy(unusableConfig(message));
 };
 
 /** One entry of NO_PROXY: `*`, a network, an address or a domain. The last two may name a port. */
