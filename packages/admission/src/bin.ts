@@ -8,6 +8,7 @@ import {
   runProgram,
   StartError,
   waitForSync,
+  type WebhookObserver,
 } from '@gardener-inplace/kube-runtime';
 import { readCertificate } from './certificate.js';
 import { type AdmissionConfig, defaultPorts, readAdmissionConfig } from './config.js';
@@ -97,15 +98,19 @@ function startCaches({ config, log, metrics, defer }: Context, client: KubeClien
 /** The webhook's port, and its readiness check. */
 class Listener {
   private isListening = false;
+  private readonly observer: WebhookObserver;
 
   constructor(
     private readonly context: Context,
     private readonly client: KubeClient,
-  ) {}
+  ) {
+    // Reading this registers the metrics, which must exist from the first scrape on.
+    this.observer = context.metrics.webhook;
+  }
 
   /** Gets the certificate, and serves the routes until the program's signal aborts. */
   async serve(routes: Webhook['routes'], isReady: () => boolean): Promise<void> {
-    const { config, log, metrics, signal, defer } = this.context;
+    const { config, log, signal, defer } = this.context;
     const { certificateFile, keyFile, port } = config;
     const hasFiles = certificateFile !== undefined && keyFile !== undefined;
     const tls = hasFiles ? { certificateFile, keyFile } : undefined;
@@ -114,7 +119,7 @@ class Listener {
       : tls && readCertificate(tls));
     if (signal.aborted) return;
 
-    const observer = metrics.webhook;
+    const { observer } = this;
     const server = await openServer({ routes, tls, port, log, isReady, observer }, pair);
     defer('server', () => server.stop());
     this.isListening = true;

@@ -164,4 +164,10 @@ describe('the program before an API server that never answers', () => {
     expect(await ended).toBe(0);
     expect(log).toContain('"msg":"Shutdown finished"');
   });
+
+  it("serves the webhook's metrics before the webhook listens", async () => {
+    await start(`http://127.0.0.1:${(silent.address() as AddressInfo).port}`);
+    const [, metrics] = await get(`${await urlOf('Probes started')}/metrics`);
+    expect(metrics).toContain('certwatcher_read_certificate_errors_total 0');
+  });
 });
