@@ -71,9 +71,9 @@ function resolveEffectivePolicy(rollout: RolloutContext): PoolPolicy {
  * A caller that makes no calls, such as a report, may not know the pool's checks and hooks. Those
  * that the record names still hold for it.
  */
-function addRecordedActions({ policy, record, cluster, driver }: RolloutContext): PoolPolicy {
+function addRecordedActions({ policy, record, cluster, kind }: RolloutContext): PoolPolicy {
   const makesCalls = cluster.answers !== undefined;
-  if (makesCalls || driver.recordsAll) return policy;
+  if (makesCalls || kind.recordsAll) return policy;
   return withRecordedActions(policy, recordedActions(record?.progress));
 }
 
@@ -81,7 +81,7 @@ function findControlPlane(rollout: RolloutContext): ControlPlane | undefined {
   const { nodes, cluster, slots, now, driver, policy } = rollout;
 
   // If the pool states a Kubernetes version or has a comparator, that decides who goes first.
-  const isOrderOpen = !driver.hasConfiguredKubernetesVersion && typeof policy.order !== 'function';
+  const isOrderOpen = !driver.spec?.hasKubernetesVersion && typeof policy.order !== 'function';
   return observeControlPlane(nodes, cluster, slots.keys(), now, isOrderOpen);
 }
 
@@ -98,8 +98,9 @@ export function createPoolDisruptions(
   pool: RolloutPool,
   policy: ResolvedPolicy,
   rolloutStart: number | undefined,
-  driverFacts: Partial<DisruptionFacts> = {},
+  driverFacts: Partial<Pick<DisruptionFacts, 'otherNodes' | 'podSelector' | 'draining'>> = {},
 ): Disruptions {
+  const { canGiveBack } = pool.kind;
   const { nodes, otherNodes, volumes } = pool.cluster;
   const { budgets = [], awayElsewhere = [], otherPods = [] } = pool.cluster;
 
@@ -131,8 +132,8 @@ export function createPoolDisruptions(
       return hasDrainLimit(policy, settings) || hasForceCondition(node, settings);
     },
     draining: [...draining.map(({ name }) => name), ...awayElsewhere],
-    override: { budgets: overriddenBudgets(policy, driverFacts.canGiveBack), rolloutStart },
-    canGiveBack: true,
+    override: { budgets: overriddenBudgets(policy, canGiveBack), rolloutStart },
+    canGiveBack,
     ...driverFacts,
   });
 }

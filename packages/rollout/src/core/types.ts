@@ -5,13 +5,13 @@ import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Disruptions } from '../drain/disruptions.js';
 import type { PersistentVolume } from '../drain/local-volumes.js';
 import type { EvictionAnswer } from '../drain/plan-types.js';
-import type { PodHoldScope } from '../drain/pod-holds.js';
 import type { Heartbeats } from '../node/heartbeats.js';
 import type { Blocker, BlockerCode, Cause } from '../objects/blocker.js';
 import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
 import type { CallAnswer } from './record/calls.js';
 import type { Gate } from './gate.js';
+import type { PoolKind } from './kinds.js';
 import type { CanceledDrain, RolloutNode } from './node.js';
 import type { Starts } from './outcome.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
@@ -61,6 +61,7 @@ export interface ClusterFacts {
 
 /** The nodes that a driver updates, and what it has stored about them. */
 export interface RolloutPool<N extends RolloutNode = RolloutNode> {
+  readonly kind: PoolKind;
   /** The nodes of the pool that exist, including those that are leaving. */
   readonly nodes: readonly N[];
   /**
@@ -104,16 +105,10 @@ export interface NodeGroup {
  * What the gates need from every driver. Its functions are called only with the driver's own nodes.
  * A driver that also runs the steps of an update is an `UpdateDriver`.
  */
-export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
-  StartInput,
-  | 'staging'
-  | 'podHoldScope'
-  | 'restartsHoldOfOpenNodes'
-  | 'missingCount'
-  | 'isRecurring'
-  | 'configuredVersion'
-  | 'hasConfiguredTarget'
-> {
+export interface Driver<N extends RolloutNode = RolloutNode>
+  extends
+    Pick<RolloutFacts, 'classifyRemoval'>,
+    Pick<RealPoolFacts, 'staging' | 'lostNodeDeadline'> {
   /** The pool's limit, and how much of it is in use. */
   readonly limit: Budget;
   /**
@@ -121,8 +116,6 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
    * `manualMaximumParallel`, or else no limit.
    */
   readonly manualLimit?: number;
-  /** How often the hosts of a recurring pool check for an update, in milliseconds. */
-  readonly hostCheckInterval?: number | undefined;
   /** Set if the objects of the pool cannot be read or trusted. */
   readonly unreadable?: Blocker<'UNREADABLE' | 'RECORD_UNREADABLE' | 'POOL_INVALID'> | undefined;
   /** Returns what has to happen before another node may start, if anything. */
@@ -140,40 +133,45 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
    * has the form `name (cause)`.
    */
   readonly describeOutages: () => readonly string[];
-  /** What messages call the program that updates a node. Default: the node agent. */
-  readonly updater?: string | undefined;
   /**
    * Names the Nodes that should exist and do not, such as that of a Machine which has lost its
    * Node. Default: only the record shows missing nodes.
    */
   readonly absent?: () => readonly string[];
+  /** How many missing nodes `limit` counts already. Default: 0. */
+  readonly missingCount?: number;
   /** What the disruption budgets allow. */
   readonly disruptions: Disruptions;
   /** Compares the stored progress with the pool's current target. */
   followTargets(rules: Rules): Targets;
-  /**
-   * The record holds the policy and the whole progress. Default: only as much of the progress as
-   * the policy needs.
-   */
-  readonly recordsAll?: boolean;
-  /** The pool names a Kubernetes version, which the control plane has to get first. */
-  readonly hasConfiguredKubernetesVersion?: boolean;
+  /** Only a recurring pool has this. */
+  readonly spec?: RecurringPoolSpec;
+  /** The pool was not watched until just now. Only a conductor can tell. */
+  readonly isAfterGap?: boolean;
   /**
    * Set if the node has already applied the pool's configuration, so that its agent would do
    * nothing. `wanted`: that configuration belongs to the target. `stale`: it may still be that of
    * the former target. `doubtful`: the driver cannot tell.
    */
   appliedConfiguration?(node: N): 'wanted' | 'stale' | 'doubtful' | undefined;
-  /** Says why a node that the record follows, given by name and UID, is leaving or has left. */
-  readonly classifyRemoval: NonNullable<StartInput['classifyRemoval']>;
-  /** When a node that disappeared during its update counts as failed, in milliseconds. */
-  readonly lostNodeDeadline: NonNullable<StartInput['lostNodeDeadline']>;
+}
+
+/** What the core reads from the spec of a recurring pool. */
+export interface RecurringPoolSpec {
+  /** How often the hosts check for an update, in milliseconds. */
+  readonly hostCheckInterval: number;
+  /** The version that the pool names, if any. A host that is up to date has that version. */
+  readonly version: string | undefined;
+  /** The pool has a `target`, which a user can change back to an earlier value. */
+  readonly hasTarget: boolean;
+  /** The pool names a Kubernetes version, which the control plane has to get first. */
+  readonly hasKubernetesVersion: boolean;
 }
 
 /** The stored progress, and how it relates to the pool's current target. */
 export interface Targets
   extends
-    Pick<StartInput, 'progress' | 'memory' | 'isNewRollout' | 'isNewRound' | 'isTargetKnown'>,
+    Partial<Pick<RolloutFacts, 'progress' | 'memory' | 'isNewRollout' | 'isNewRound'>>,
     Pick<RolloutProgress, 'targets'> {
   /**
    * Set while the pool has a new target, but keeps the progress of the old one: a MachineDeployment
@@ -304,124 +302,103 @@ export type ControlPlane = ReadonlyMap<string, ControlPlaneNode>;
 /** The pool's unavailable nodes by name. The value is undefined if the Node does not exist. */
 export type UnavailableNodes = ReadonlyMap<string, Node | undefined>;
 
-/**
- * What `decideStarts` reads. `sharedStartInput` takes it from a rollout, and a forecast then
- * changes it as its simulated clock advances.
- */
-export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceSlices'> {
-  /** Every node of the pool that is not leaving. */
-  readonly nodes: readonly RolloutNode[];
-  /**
-   * Every node of the pool, including those that are leaving. A forecast omits this, and so assumes
-   * that updated nodes are healthy.
-   */
-  readonly members?: readonly RolloutNode[] | undefined;
-  /**
-   * What the pool remembers between rollouts, as the previous call returned it. It is read only if
-   * there is no `progress`.
-   */
-  readonly memory?: PoolMemory | undefined;
-  /** The pool's hosts ask for their updates one by one, and do so again and again. */
-  readonly isRecurring?: boolean | undefined;
-  /**
-   * The version that a recurring pool names, if any. A host that is up to date has that version.
-   */
-  readonly configuredVersion?: string | undefined;
-  /** The pool has a `target`, which a user can change back to an earlier value. */
-  readonly hasConfiguredTarget?: boolean | undefined;
-  /** The label selector of the pods that drains evict. Default: all pods. */
-  readonly podSelector?: string | undefined;
-  /** The pods for which a node waits before its drain. Default: `all`. */
-  readonly podHoldScope?: PodHoldScope | undefined;
-  /** Pods of the pool's nodes, and the other pods of their workloads, wherever they run. */
-  readonly pods?: readonly Pod[] | undefined;
+/** What `decideStarts` reads. */
+export interface StartInput extends RolloutFacts, StartLimits {
+  /** Undefined in a forecast. */
+  readonly realPool: RealPoolFacts | undefined;
+  /** The time of the decision, RFC 3339. */
+  readonly now: string;
+}
+
+/** The state of a rollout. A plan and a forecast both take it from `collectRolloutFacts`. */
+export interface RolloutFacts {
+  readonly kind: PoolKind;
+  /** Undefined unless the pool is recurring. */
+  readonly spec: RecurringPoolSpec | undefined;
   /** The policy as the gates apply it to this pool. */
   readonly rules: Rules;
+  /** Every node of the pool that is not leaving. */
+  readonly nodes: readonly RolloutNode[];
+  /** The nodes and workloads that users have set aside. */
+  readonly setAside: SetAsideNodes;
+  /** The control plane nodes of all pools. Undefined if this pool has none. */
+  readonly controlPlane: ControlPlane | undefined;
+  /** Says why a node that the record follows, given by name and UID, is leaving or has left. */
+  readonly classifyRemoval: (name: string, uid: string) => Removal | undefined;
+  /** Pods of the pool's nodes, and the other pods of their workloads, wherever they run. */
+  readonly pods: readonly Pod[] | undefined;
+  /** The label selector of the pods that drains evict. Undefined if they evict all. */
+  readonly podSelector: string | undefined;
+  /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */
+  readonly shootInfo: Readonly<Record<string, string>> | undefined;
+  /** The `progress` that the previous call returned, if any. */
+  readonly progress: RolloutProgress | undefined;
+  /** The `memory` that the previous call returned. It is read only if there is no `progress`. */
+  readonly memory: PoolMemory | undefined;
+  /** The pool's target has changed since `progress` was stored. */
+  readonly isNewRollout: boolean;
+  /** The new target is only the next round of a recurring pool, with the same commands. */
+  readonly isNewRound: boolean;
+}
+
+/** What the caller's limits and gates allow. A forecast states them anew at each step. */
+export interface StartLimits {
   /**
    * How many more nodes the caller's limit allows to be unavailable. If negative, not even a node
    * that is already unavailable may start.
    */
   readonly freeSlots: number;
-  /** How many more of the nodes that users have selected may start. Default: none. */
-  readonly freeForUsers?: number | undefined;
   /**
-   * Whether a waiting node needs no free slot, because it counts as unavailable already. Default:
-   * every node needs one.
+   * Whether a waiting node needs no free slot, because it counts as unavailable already. Undefined
+   * if every node needs one, which saves a look at each.
    */
-  readonly isCounted?: ((node: Node) => boolean) | undefined;
-  /** Whether a gate for single nodes keeps a waiting node from starting. Default: false. */
-  readonly isBlocked?: ((node: Node) => boolean) | undefined;
-  /** Whether an overlapping pool keeps a waiting node back for now. A forecast omits this. */
-  readonly awaitsOtherPool?: ((node: RolloutNode) => boolean) | undefined;
-  /** Returns why a waiting node should not become the canary yet. A forecast omits this. */
-  readonly notYetCanary?: ((node: RolloutNode) => Blocker | undefined) | undefined;
-  /** The `progress` that the previous call returned, if any. */
-  readonly progress?: RolloutProgress | undefined;
-  /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */
-  readonly shootInfo?: Readonly<Record<string, string>> | undefined;
+  readonly isCounted: ((node: Node) => boolean) | undefined;
+  /** Whether a gate for single nodes keeps a waiting node from starting. */
+  readonly isBlocked: (node: Node) => boolean;
+  /**
+   * Whether a waiting node is going to be removed instead of updated, because its group has all the
+   * updated nodes that it needs.
+   */
+  readonly isSurplus: (node: Node) => boolean;
   /**
    * Takes nodes in the policy's order, and yields those that can be drained together. It calls
    * `mayGo` for a node only when that node's turn has come.
    */
-  readonly admit?:
-    | ((nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>)
-    | undefined;
-  /** The unavailable nodes, apart from those with an unreleased slot. Default: none. */
-  readonly unavailableNodes?: UnavailableNodes | undefined;
+  readonly admit: (nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>;
+  /** The unavailable nodes, apart from those with an unreleased slot. */
+  readonly unavailableNodes: UnavailableNodes;
   /** The caller's gates, each of which can keep a node from starting. */
-  readonly gates?: readonly Gate[] | undefined;
-  /**
-   * Whether a waiting node is going to be removed instead of updated, because its group has all the
-   * updated nodes that it needs. Default: false.
-   */
-  readonly isSurplus?: ((node: Node) => boolean) | undefined;
+  readonly gates: readonly Gate[];
+}
+
+/**
+ * What a forecast leaves out. It assumes that updated nodes are healthy and that staging, checks
+ * and hooks succeed, and it starts the nodes that users select by itself.
+ */
+export interface RealPoolFacts extends Required<
+  Pick<ClusterFacts, 'heartbeats' | 'resourceSlices' | 'replicas' | 'answers'>
+> {
+  /** Every node of the pool, including those that are leaving. */
+  readonly members: readonly RolloutNode[];
+  /** How many more of the nodes that users have selected may start. Undefined if none can. */
+  readonly freeForUsers: number | undefined;
+  /** How many missing nodes the caller counts against the limit already. */
+  readonly missingCount: number;
   /** No node starts until a user acts. Nodes that are closed to new pods are then opened again. */
-  readonly isStopped?: boolean | undefined;
-  /**
-   * Before its drain, a node may be tainted against new pods while its do-not-disturb pods finish.
-   * This says whether their timeout starts again if that taint is missing, as after a crash. It has
-   * nothing to do with a user's hold. Default: true in a `Driver`. Here it is false, because the
-   * taint may never be accepted.
-   */
-  readonly restartsHoldOfOpenNodes?: boolean | undefined;
-  /** The desired replicas of workloads, by UID, for `waitForPods`. */
-  readonly replicas?: Readonly<Record<string, number>> | undefined;
-  /** The results of earlier `calls`, by id. Undefined if the caller makes no calls. */
-  readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
-  /** The nodes and workloads that users have set aside. */
-  readonly setAside?: SetAsideNodes | undefined;
-  /** The control plane nodes of all pools. Undefined if this pool has none. */
-  readonly controlPlane?: ControlPlane | undefined;
-  /** The pool's target has changed since `progress` was stored. */
-  readonly isNewRollout?: boolean | undefined;
-  /** The new target is only the next round of a recurring pool, with the same commands. */
-  readonly isNewRound?: boolean | undefined;
-  /** Whether a drain can be canceled and its node given back. Default: false. */
-  readonly canGiveBack?: boolean | undefined;
-  /**
-   * The driver reports every new target, which a conductor cannot do. A soak that has passed then
-   * stays valid after its healthy canaries are gone. Default in `Targets`: true.
-   */
-  readonly isTargetKnown?: boolean | undefined;
-  /**
-   * Says why a node that the record follows, given by name and UID, is leaving or has left.
-   * Default: a node that was healthy when it was last seen was removed on purpose.
-   */
-  readonly classifyRemoval?: ((name: string, uid: string) => Removal | undefined) | undefined;
-  /** How many missing nodes the caller counts against the limit already. Default: 0. */
-  readonly missingCount?: number | undefined;
-  /**
-   * When a node that disappeared during its update counts as failed, in milliseconds. Default:
-   * after the same time as a degraded node.
-   */
-  readonly lostNodeDeadline?: ((startedAt: string, missingSince: string) => number) | undefined;
+  readonly awaitsUser: boolean;
+  /** The pool was not watched until just now. */
+  readonly isAfterGap: boolean;
   /**
    * If set, a node has to stage the update before it starts. `checksum` identifies the pool's
-   * configuration, if that is known. A forecast omits this.
+   * configuration, if that is known.
    */
-  readonly staging?: { readonly checksum?: string | undefined } | undefined;
-  /** The time of the decision, RFC 3339. */
-  readonly now: string;
+  readonly staging: { readonly checksum?: string | undefined } | undefined;
+  /** Whether an overlapping pool keeps a waiting node back for now. */
+  readonly awaitsOtherPool: (node: RolloutNode) => boolean;
+  /** Returns why a waiting node should not become the canary yet. */
+  readonly notYetCanary: (node: RolloutNode) => Blocker | undefined;
+  /** When a node that disappeared during its update counts as failed, in milliseconds. */
+  readonly lostNodeDeadline: (startedAt: string, missingSince: string) => number;
 }
 
 /** A `StartInput` with the shortcuts and indexes that `startContext` adds. */

@@ -1,17 +1,14 @@
 import type { Pod } from '@gardener-inplace/api';
 import { expect, test } from '@jest/globals';
-import { startContext } from '../../src/core/gates/starts.js';
 import { blockerFor, type Purpose, purposes } from '../../src/core/gates/table.js';
 import { nodeInState, type RolloutNode } from '../../src/core/node.js';
 import { observe } from '../../src/core/observation.js';
 import { identifyWorkload, templateKey } from '../../src/core/observe/workload-names.js';
 import type { FailedWorkload } from '../../src/core/record/failed-workload.js';
-import { noProgress, type RolloutProgress } from '../../src/core/record/progress.js';
+import type { RolloutProgress } from '../../src/core/record/progress.js';
 import type { PoolPolicy } from '../../src/policy/policy.js';
-import { resolveRules } from '../../src/policy/rules.js';
 import { node, pod, since } from '../support/builders.js';
-
-const now = '2026-12-01T14:00:00Z';
+import { now, poolContext } from './start-builders.js';
 
 const member = (name: string, state: RolloutNode['state'], isReady = true): RolloutNode => ({
   ...nodeInState(node(name, { ready: isReady }), state),
@@ -209,16 +206,7 @@ const cases: readonly Case[] = [
 
 test.each(cases)('exactly the listed purposes are blocked when $when', (given) => {
   const { policy = {}, nodes = [updated, waiting], pods, progress } = given;
-  const input = {
-    nodes,
-    members: nodes,
-    pods,
-    rules: resolveRules(policy),
-    progress: { ...noProgress, ...progress },
-    freeSlots: 1,
-    now,
-  };
-  const observation = observe(startContext(input));
+  const observation = observe(poolContext({ policy, nodes, pods, progress: progress ?? {} }));
 
   const blocked: Record<string, Purpose[]> = {};
   for (const purpose of purposes) {

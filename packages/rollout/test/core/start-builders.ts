@@ -1,10 +1,18 @@
 // Builds what `observe` and the gates read, so that a row of a table states only what it is about.
 import type { Pod } from '@gardener-inplace/api';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
+import { initialLimits } from '../../src/core/forecast/starting-point.js';
 import { startContext } from '../../src/core/gates/starts.js';
+import { poolKinds } from '../../src/core/kinds.js';
 import { nodeInState, type RolloutNode } from '../../src/core/node.js';
 import { noProgress, type RolloutProgress } from '../../src/core/record/progress.js';
-import type { StartContext, StartInput } from '../../src/core/types.js';
+import type {
+  RealPoolFacts,
+  RecurringPoolSpec,
+  RolloutFacts,
+  StartContext,
+  StartInput,
+} from '../../src/core/types.js';
 import type { PoolPolicy } from '../../src/policy/policy.js';
 import { resolveRules } from '../../src/policy/rules.js';
 import { node, type NodeTraits, pod } from '../support/builders.js';
@@ -58,7 +66,33 @@ export const progressWith = (fields: Partial<RolloutProgress> = {}): RolloutProg
   ...fields,
 });
 
-export interface PoolTraits extends Partial<Omit<StartInput, 'rules' | 'progress'>> {
+/** An InPlacePool that names no version, unless `fields` does. */
+export const specWith = (fields: Partial<RecurringPoolSpec> = {}): RecurringPoolSpec => ({
+  hostCheckInterval: 300_000,
+  version: undefined,
+  hasTarget: false,
+  hasKubernetesVersion: false,
+  ...fields,
+});
+
+/** A pool under `planNodes` that has stored nothing. */
+export const plainRollout: Omit<RolloutFacts, 'nodes' | 'rules'> = {
+  kind: poolKinds.nodes,
+  spec: undefined,
+  setAside: new Map(),
+  controlPlane: undefined,
+  classifyRemoval: () => undefined,
+  pods: [],
+  podSelector: undefined,
+  shootInfo: undefined,
+  progress: undefined,
+  memory: undefined,
+  isNewRollout: false,
+  isNewRound: false,
+};
+
+export interface PoolTraits
+  extends Partial<Omit<StartInput, 'rules' | 'progress'>>, Partial<RealPoolFacts> {
   readonly policy?: PoolPolicy;
   /** The stored progress. Without it, the rollout has not begun. */
   readonly progress?: Partial<RolloutProgress> | undefined;
@@ -67,14 +101,31 @@ export interface PoolTraits extends Partial<Omit<StartInput, 'rules' | 'progress
 /** By default, the pool has one free slot, the updated node `a` and the waiting node `z`. */
 export function poolContext({ policy = {}, progress, ...input }: PoolTraits = {}): StartContext {
   const nodes = input.nodes ?? [member('a', 'done'), member('z', 'waiting')];
+  const rules = resolveRules(policy);
   return startContext({
+    ...plainRollout,
+    ...initialLimits,
     nodes,
-    members: nodes,
-    pods: [],
-    freeSlots: 1,
-    now,
-    rules: resolveRules(policy),
+    rules,
     progress: progress && progressWith(progress),
+    freeSlots: 1,
+    realPool: {
+      heartbeats: undefined,
+      resourceSlices: undefined,
+      replicas: undefined,
+      answers: undefined,
+      members: nodes,
+      freeForUsers: undefined,
+      missingCount: 0,
+      awaitsUser: false,
+      isAfterGap: false,
+      staging: undefined,
+      awaitsOtherPool: () => false,
+      notYetCanary: () => undefined,
+      lostNodeDeadline: (_, since) => Date.parse(since) + rules.recoveryTimeout,
+      ...input,
+    },
+    now,
     ...input,
   });
 }

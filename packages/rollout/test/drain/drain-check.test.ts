@@ -10,7 +10,6 @@ import type { NodeObjects } from '../../src/drain/cluster.js';
 import { gatherDrainFacts, workloadKeyOf } from '../../src/drain/facts.js';
 import { type DrainFacts, type DrainRisk, runsToCompletion } from '../../src/drain/risks.js';
 import type { PoolPolicy } from '../../src/policy/policy.js';
-import { resolveRules } from '../../src/policy/rules.js';
 import { modelBudgets } from '../../src/core/forecast/budgets.js';
 import { nodeInState } from '../../src/core/node.js';
 import { budget, node, type NodeTraits, ownedBy, pod, since } from '../support/builders.js';
@@ -228,8 +227,6 @@ describe('checkDrain', () => {
       nodes: [nodeInState(node('a'), 'waiting')],
       pods: [pod('a')],
       budgets,
-      rules: resolveRules({}),
-      maxUnavailable: 1,
     });
     expect(model.findDrainBlocker('a')?.cause).toContain('no scale subresource');
   });

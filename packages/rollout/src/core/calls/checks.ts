@@ -57,10 +57,10 @@ export function buildProbes(
 }
 
 function readFreshAnswer(
-  { answers, time }: StartContext,
+  { realPool, time }: StartContext,
   subject: ProbeSubject,
 ): Probe | undefined {
-  const answer = own(answers, subject.id);
+  const answer = own(realPool?.answers, subject.id);
   if (!answer || !isFresh(answer, subject.action, time)) return undefined;
 
   if (answer.isOk === true) return { ...subject, isFresh: true, state: 'passed' };

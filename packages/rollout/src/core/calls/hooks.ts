@@ -120,9 +120,9 @@ function momentOf(event: HookEvent): Moment {
 }
 
 /** Takes the first due hook off an entry once it has succeeded, or notes why it has failed. */
-function applyAnswer({ answers, policy }: StartContext, entry: HookedNode): HookedNode {
+function applyAnswer({ realPool, policy }: StartContext, entry: HookedNode): HookedNode {
   const [current, ...later] = entry.due;
-  const answer = own(answers, hookCallId(entry));
+  const answer = own(realPool?.answers, hookCallId(entry));
 
   // A hook is repeated until it succeeds. One that is only a notification ends with any answer.
   const hasEnded = answer ? answer.isOk === true || isNotification(policy, current) : false;

@@ -26,7 +26,7 @@ export function modelBudgets({
   pods = [],
   budgets = [],
   drains,
-}: Omit<ForecastInput, 'simulatedGates'>): BudgetModel {
+}: Pick<ForecastInput, 'nodes' | 'pods' | 'budgets' | 'drains'>): BudgetModel {
   const facts = { nodes: [], ...drains, budgets };
   const evictions = indexEvictions({ ...facts, podsOn: readOnce(facts, indexPods, pods) });
   const settingsByNode = new Map(nodes.map(({ name, settings }) => [name, settings]));

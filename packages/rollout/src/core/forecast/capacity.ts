@@ -23,7 +23,7 @@ export class Capacity {
   private readonly groups: readonly GroupCounts[];
   private readonly countsByGroup: ReadonlyMap<ForecastGroup, GroupCounts>;
   private readonly maxUnavailable: number;
-  private readonly setAside: SetAsideNodes | undefined;
+  private readonly setAside: SetAsideNodes;
 
   /** @param lostNodes the nodes that keep a slot although they no longer exist */
   constructor(
@@ -157,10 +157,7 @@ export class Capacity {
 /** How a node counts against `maxUnavailable`. A `selected` node holds a slot. */
 type Availability = 'available' | 'selected' | 'down';
 
-function classifyAvailability(
-  member: SimulatedNode,
-  setAside: SetAsideNodes | undefined,
-): Availability {
+function classifyAvailability(member: SimulatedNode, setAside: SetAsideNodes): Availability {
   // A node that is set aside uses none of the limit, whatever its state.
   if (takesNoSlot(setAside, member.name)) return 'available';
   if (member.state === 'updating' || member.state === 'failed') return 'selected';

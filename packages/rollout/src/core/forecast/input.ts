@@ -12,12 +12,12 @@ import { readOnce } from '../../objects/shared-reading.js';
 import { day } from '../../objects/time.js';
 import type { Limit } from '../gates/limit.js';
 import { minReadyWait } from '../gates/min-ready.js';
-import { sharedStartInput } from '../gates/plan-starts.js';
+import { collectRolloutFacts } from '../gates/plan-starts.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { UpdateContext } from '../steps/driver.js';
 import { hasOutdatedClaim } from '../steps/update.js';
-import type { RolloutContext, StartInput } from '../types.js';
+import type { RolloutContext, RolloutFacts, StartLimits } from '../types.js';
 import { recoveredBudget } from './assumptions.js';
 import { isAwaitedToItsEnd } from '../../drain/pod-holds.js';
 import { listHoldsInRollout } from '../gates/holding-pods.js';
@@ -25,10 +25,7 @@ import { longWaitBlocker } from '../gates/long-waits.js';
 import { type ForecastGates, forecastGates, permanentGateBlocker } from './gates.js';
 
 /** What a driver tells the forecast about its pool. */
-export interface ForecastInput extends Omit<
-  StartInput,
-  'nodes' | 'freeSlots' | 'admit' | 'isBlocked' | 'now'
-> {
+export interface ForecastInput extends RolloutFacts, Pick<StartLimits, 'gates'> {
   readonly nodes: readonly ForecastNode[];
   readonly maxUnavailable: number;
   /** The driver's `manualLimit`. */
@@ -123,7 +120,7 @@ export function forecastInput<N extends RolloutNode>(
   const isNewTargetDue = changing?.blocker?.until !== undefined;
 
   return {
-    ...sharedStartInput(rollout),
+    ...collectRolloutFacts(rollout),
     nodes: nodes
       .filter(({ state }) => state !== 'leaving')
       .map((member) => ({

@@ -9,22 +9,23 @@
 //   it start.
 // - Otherwise it has failed for good, if its Node is absent or its time to recover is up.
 // - Any other counts as updating.
-import type { Pod } from '@gardener-inplace/api';
+import type { Node, Pod } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import { passReadingOn, readOnce } from '../../objects/shared-reading.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { resolveRules, type Rules } from '../../policy/rules.js';
 import { resolveLimit } from '../gates/limit.js';
 import { decideStarts, startContext } from '../gates/starts.js';
+import { kindInForecast, kindInSimulation } from '../kinds.js';
 import { automaticNodes, type RolloutNode } from '../node.js';
 import { type Observation, observe } from '../observation.js';
 import { unreleasedSlotBlocker } from '../observe/unreleased-slots.js';
 import { proofInForecast } from '../proof/state.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
-import type { ControlPlane, ControlPlaneNode, StartContext } from '../types.js';
+import type { ControlPlane, ControlPlaneNode, StartContext, StartLimits } from '../types.js';
 import { healthyPod } from './assumptions.js';
-import { findEarliestStart, type ForecastGates } from './gates.js';
+import { findEarliestStart, type ForecastGates, noneUnavailable } from './gates.js';
 import type { ForecastInput } from './input.js';
 
 export interface StartingPoint {
@@ -47,11 +48,23 @@ export interface StartingPoint {
   readonly restartTimes: ReadonlyMap<string, number>;
 }
 
-/**
- * A context must have `freeSlots`, but only `decideStarts` reads them. Each call of that function
- * in a forecast replaces this value.
- */
-const freeSlotsPlaceholder = 0;
+/** A step of the simulation replaces those of these limits that it depends on. */
+export const initialLimits: StartLimits = {
+  freeSlots: 0,
+  isCounted: undefined,
+  isBlocked: () => false,
+  isSurplus: () => false,
+  admit: admitEachNode,
+  unavailableNodes: noneUnavailable,
+  gates: [],
+};
+
+/** It is lazy, because each pick changes the answers of `mayGo`. */
+function* admitEachNode(nodes: readonly Node[], mayGo?: (node: Node) => boolean): Iterable<Node> {
+  for (const node of nodes) {
+    if (mayGo === undefined || mayGo(node)) yield node;
+  }
+}
 
 export function deriveStartingPoint(input: ForecastInput, now: string): StartingPoint {
   const actual = createActualContext(input, now);
@@ -70,17 +83,23 @@ export function deriveStartingPoint(input: ForecastInput, now: string): Starting
 
   const simulated = startContext({
     ...passReadingOn(input),
+    ...initialLimits,
+    kind: kindInSimulation(input.kind),
+    spec: undefined,
     nodes,
     pods: input.pods && readOnce(input, healPods, input.pods),
     podSelector: input.podSelector,
-    podHoldScope: input.podHoldScope,
     rules: resolveSimulatedRules(policy, nodes),
     progress: assumeProgress(actual, observation),
     controlPlane: assumeControlPlane(input.controlPlane, nodes, restartTimes),
     shootInfo: input.shootInfo,
     setAside: input.setAside,
-    isTargetKnown: input.isTargetKnown,
-    freeSlots: freeSlotsPlaceholder,
+    // The observation above has applied the next four to the nodes and to the progress.
+    memory: undefined,
+    isNewRollout: false,
+    isNewRound: false,
+    classifyRemoval: () => undefined,
+    realPool: undefined,
     now,
   });
   return { actual, simulated, failedSlots, restartTimes };
@@ -93,9 +112,11 @@ function createActualContext(input: ForecastInput, now: string): StartContext {
     input.nodes.filter(({ obstacle }) => obstacle !== undefined).map(({ node }) => node),
   );
   return startContext({
+    ...initialLimits,
     ...input,
+    kind: kindInForecast(input.kind),
     isBlocked: (node) => blockedNodes.has(node),
-    freeSlots: freeSlotsPlaceholder,
+    realPool: undefined,
     now,
   });
 }

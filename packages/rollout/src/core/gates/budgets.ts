@@ -140,7 +140,7 @@ export function otherHostsBlocker(
   rollout: RolloutContext,
   member: RolloutNode,
 ): Blocker | undefined {
-  const { hostCheckInterval } = rollout.driver;
+  const hostCheckInterval = rollout.driver.spec?.hostCheckInterval;
   if (hostCheckInterval === undefined || member.isOnRequest === true) return undefined;
 
   const waitLength = hostCheckInterval + hostReportMilliseconds;

@@ -144,9 +144,9 @@ function checkNextNodes(
 }
 
 /** Blocks a rollout whose record names a check or hook that the policy does not define. */
-function missingActionBlocker({ policy, answers }: StartContext): Blocker | undefined {
+function missingActionBlocker({ policy, realPool }: StartContext): Blocker | undefined {
   // A caller without answers makes no calls. Its report shows the stored results instead.
-  if (answers === undefined) return undefined;
+  if (realPool?.answers === undefined) return undefined;
 
   const missing = [
     ...nameUncallableActions('check', policy.checks),
@@ -228,7 +228,7 @@ function recheckBlocker(
   { driverView, unreleasedSlots }: HookFacts,
   ofReturnedNodes: readonly Probe[],
 ): Blocker | undefined {
-  const makesCalls = Boolean(driverView.answers);
+  const makesCalls = Boolean(driverView.realPool?.answers);
   if (!makesCalls) return undefined;
 
   const unanswered = ofReturnedNodes.find(

@@ -45,11 +45,11 @@ export function followTurns(
 
 /** No node stays closed while the rollout cannot go on without a user. */
 function waitsForUser(
-  { isStopped, freeSlots, nodes }: StartContext,
+  { realPool, freeSlots, nodes }: StartContext,
   poolBlocker: Blocker | undefined,
 ): boolean {
-  // `isStopped` is about the state of the pool, and `poolBlocker` about its policy and its health.
-  if (isStopped === true) return true;
+  // `awaitsUser` is about the state of the pool, and `poolBlocker` about its policy and its health.
+  if (realPool?.awaitsUser === true) return true;
   if (poolBlocker !== undefined && needsManualAction(poolBlocker)) return true;
 
   // A failed node keeps its slot until a user acts.
@@ -58,7 +58,7 @@ function waitsForUser(
 
 /** Such a node loses its turn. For example, a user has cordoned it, and the policy skips it. */
 function isBlockedAndCordoned({ isBlocked }: StartContext, node: Node): boolean {
-  return isBlocked?.(node) === true && node.spec?.unschedulable === true;
+  return isBlocked(node) && node.spec?.unschedulable === true;
 }
 
 /** Decides from when the node is closed. Until a time in the future, it takes pods again. */
@@ -89,9 +89,13 @@ function rescheduleTurn(
   if (isOpen) return { name, since: now };
 
   // A process may have died before it set the taint. The jobs then get their whole timeout.
-  const isTaintMissing =
-    context.restartsHoldOfOpenNodes === true && closedBy(member.node) === undefined;
-  return isTaintMissing ? { ...turn, since: now } : turn;
+  const restartsWait = doesMissingTaintRestartWait(context) && closedBy(member.node) === undefined;
+  return restartsWait ? { ...turn, since: now } : turn;
+}
+
+function doesMissingTaintRestartWait({ kind, realPool }: StartContext): boolean {
+  if (kind.missingTaintRestartsWait === 'after a gap') return realPool?.isAfterGap === true;
+  return kind.missingTaintRestartsWait === 'always';
 }
 
 /** Whether the time has come from which the node has to be closed. */
@@ -144,7 +148,7 @@ export function yieldTurns(
 
   const otherNodes = countWhere(
     fitting,
-    ({ node }) => !context.isBlocked?.(node) && !turns.has(nameOf(node)),
+    ({ node }) => !context.isBlocked(node) && !turns.has(nameOf(node)),
   );
   const couldOtherNodeStart = room > 0 && otherNodes > 0;
   const hasRoomForAll = otherNodes + turns.size <= room;

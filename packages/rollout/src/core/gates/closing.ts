@@ -109,7 +109,7 @@ function findSurplusNodes(
   const mayNodesGo = blocker === undefined && freeSlots >= 0;
   if (!mayNodesGo) return [];
 
-  return nodes.filter((node) => isSurplus?.(node) === true).map(nameOf);
+  return nodes.filter((node) => isSurplus(node)).map(nameOf);
 }
 
 /**

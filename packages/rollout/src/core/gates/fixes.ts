@@ -9,7 +9,7 @@ import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createAffectedNodeTest } from '../observe/affected-nodes.js';
 import { lapsesAt, week } from '../observe/lapse.js';
-import { mayHaveFailedKernel } from '../observe/later-versions.js';
+import { doHostsChooseVersion, mayHaveFailedKernel } from '../observe/later-versions.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { takesNoSlot } from '../record/set-aside.js';
 
@@ -48,7 +48,7 @@ function mayBringLaterVersion(observation: Observation, member: RolloutNode): bo
 
 /** Whether everything that stops a recurring pool would lapse if the pool had a later version. */
 function awaitsOnlyLaterVersion({ context, stops, findings }: Observation): boolean {
-  if (context.isRecurring !== true || stops.length === 0) return false;
+  if (!context.kind.isRecurring || stops.length === 0) return false;
 
   const canAllStopsLapse = stops.every((stop) => context.time >= lapsesAt(stop));
   return canAllStopsLapse && findings.every(({ stage }) => stage === 'starting');
@@ -58,7 +58,7 @@ function mayTryAnotherVersion(observation: Observation, member: RolloutNode): bo
   const { context, progress, stops } = observation;
 
   // In a recurring pool, the next update of a host with the failed version may bring a later one.
-  if (context.isRecurring === true && createAffectedNodeTest(progress)(member.name)) return true;
+  if (context.kind.isRecurring && createAffectedNodeTest(progress)(member.name)) return true;
 
   if (stops.every(({ hasNewTarget }) => hasNewTarget)) return true;
 
@@ -85,9 +85,8 @@ function hasOtherCanary({ context }: Observation, member: RolloutNode): boolean 
  * its old image.
  */
 export function otherHostAllowedAt({ context, progress, stops }: Observation): number | undefined {
-  const { isRecurring, configuredVersion, nodes, setAside } = context;
-  const doHostsChooseVersion = isRecurring === true && configuredVersion === undefined;
-  if (!doHostsChooseVersion || stops.length === 0) return undefined;
+  const { nodes, setAside } = context;
+  if (!doHostsChooseVersion(context) || stops.length === 0) return undefined;
 
   const isAffected = createAffectedNodeTest(progress);
   const hasAffectedHost = nodes.some(
@@ -117,9 +116,10 @@ export function maximumParallelFixes(observation: Observation): number {
  * becomes a candidate again.
  */
 export function cannotNoticeFix(observation: Observation, workload: FailedWorkload): boolean {
-  const { isTargetKnown, members = [] } = observation.context;
-  if (isTargetKnown !== false || workload.hasNewTarget === true) return false;
+  const { kind, realPool } = observation.context;
+  if (kind.isTargetKnown || workload.hasNewTarget === true) return false;
 
   const hasUnhealthyNode = observation.ill !== undefined;
+  const members = realPool?.members ?? [];
   return !hasUnhealthyNode && !members.some(({ isOfThisRollout }) => isOfThisRollout === true);
 }

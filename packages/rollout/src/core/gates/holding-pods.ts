@@ -19,15 +19,15 @@ import { selectedPods } from '../../policy/pod-selector.js';
 import { hasManualSelection, hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { RolloutContext, StartContext } from '../types.js';
 
-type HoldContext = Pick<StartContext, 'rules' | 'time' | 'podsOn' | 'podSelector' | 'podHoldScope'>;
+type HoldContext = Pick<StartContext, 'kind' | 'rules' | 'time' | 'podsOn' | 'podSelector'>;
 
 /** Lists the holds of the pods that the node's drain would evict. */
 export function listHolds(context: HoldContext, node: Node): readonly PodHold[] {
   // A user who has selected the node has chosen its time.
   if (node.metadata?.labels?.[marks.selected] !== undefined) return [];
 
-  const { rules, time, podSelector, podHoldScope: scope = 'all' } = context;
-  const holdRules: PodHoldRules = { scope, timeout: rules.podHoldTimeout, time };
+  const { kind, rules, time, podSelector } = context;
+  const holdRules: PodHoldRules = { scope: kind.podHoldScope, timeout: rules.podHoldTimeout, time };
   const holds: PodHold[] = [];
   for (const pod of context.podsOn(nameOf(node))) {
     const hold = readPodHold(pod, holdRules);
@@ -38,17 +38,17 @@ export function listHolds(context: HoldContext, node: Node): readonly PodHold[] 
 
 /** The same as `listHolds`, for code outside the gates that has a whole rollout. */
 export function listHoldsInRollout(
-  { rules, now, podsOn, disruptions, driver }: RolloutContext,
+  { kind, rules, now, podsOn, disruptions }: RolloutContext,
   member: RolloutNode,
 ): readonly PodHold[] {
   if (hasManualSelection(member)) return [];
 
   const context = {
+    kind,
     rules: rules(),
     time: Date.parse(now),
     podsOn,
     podSelector: disruptions.facts.podSelector,
-    podHoldScope: driver.podHoldScope,
   };
   return listHolds(context, member.node);
 }
@@ -96,7 +96,7 @@ export function serviceHoldStart(
   if (storedSince !== undefined) return storedSince;
 
   const startable = waiting.filter(
-    ({ node }) => !context.isBlocked?.(node) || context.isSurplus?.(node),
+    ({ node }) => !context.isBlocked(node) || context.isSurplus(node),
   );
   if (!hasRoom || startable.length === 0) return undefined;
 

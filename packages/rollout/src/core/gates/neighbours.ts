@@ -12,7 +12,7 @@ import { minReadyWait } from './min-ready.js';
 
 /** Says why a node must not start while the given nodes are unavailable. */
 export function neighbourBlocker(
-  { policy, gates = [], podsOn, now }: Pick<StartContext, 'policy' | 'gates' | 'podsOn' | 'now'>,
+  { policy, gates, podsOn, now }: Pick<StartContext, 'policy' | 'gates' | 'podsOn' | 'now'>,
   node: Node,
   unavailable: UnavailableNodes,
 ): Blocker | undefined {

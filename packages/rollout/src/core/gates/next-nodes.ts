@@ -29,13 +29,14 @@ export function nextNodes(
     freeSlots,
     pickedEarlier: [],
   });
-  if (pool.freeForUsers === undefined) return automaticQueue;
+  const freeForUsers = pool.realPool?.freeForUsers;
+  if (freeForUsers === undefined) return automaticQueue;
 
   const userQueue = runQueue(pool, observation, {
     hasManualSelection: true,
     nodes: waiting.filter(hasManualSelection),
     selectionBlocker: undefined,
-    freeSlots: pool.freeForUsers - countSlotsWithoutUpdate(pool, observation),
+    freeSlots: freeForUsers - countSlotsWithoutUpdate(pool, observation),
     pickedEarlier: automaticQueue.picked,
   });
   return joinQueues(automaticQueue, userQueue);

@@ -220,7 +220,7 @@ function preferWorkers(
   const workers = waiting.filter(({ name }) => !goesAfterWorkers(context, name));
   if (workers.length === waiting.length) return waiting;
 
-  const canWorkerStart = workers.some(({ node }) => !context.isBlocked?.(node));
+  const canWorkerStart = workers.some(({ node }) => !context.isBlocked(node));
   return canWorkerStart ? workers : waiting;
 }
 

@@ -14,7 +14,13 @@ import { extractMemory } from '../observe/rollout-change.js';
 import type { Starts } from '../outcome.js';
 import { proofWithoutCanaries } from '../proof/state.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
-import type { RolloutContext, StartInput } from '../types.js';
+import type {
+  RealPoolFacts,
+  RolloutContext,
+  RolloutFacts,
+  StartInput,
+  StartLimits,
+} from '../types.js';
 import { otherHostsBlocker } from './budgets.js';
 import { poolBlocker } from './gates.js';
 import { admitNodes, findSurplusNodes, groupLimitAllows } from './group-limits.js';
@@ -114,68 +120,74 @@ function findUserSelections(rollout: RolloutContext): readonly RolloutNode[] {
 }
 
 /** Builds the part of the input of `decideStarts` that a rollout and its forecast share. */
-export function sharedStartInput(rollout: RolloutContext) {
-  const { driver, cluster, setAside } = rollout;
-  const { progress, memory, isNewRollout, isNewRound, isTargetKnown = true } = rollout.targets();
+export function collectRolloutFacts(rollout: RolloutContext): RolloutFacts {
+  const { kind, driver, cluster, setAside } = rollout;
+  const { progress, memory, isNewRollout = false, isNewRound = false } = rollout.targets();
 
   return {
     ...passReadingOn(cluster),
-    nodes: rollout.nodes.filter(({ state }) => state !== 'leaving'),
+    kind,
+    spec: driver.spec,
     rules: rollout.rules(),
-    progress,
-    memory,
-    isRecurring: driver.isRecurring,
-    configuredVersion: driver.configuredVersion,
-    hasConfiguredTarget: driver.hasConfiguredTarget,
-    podSelector: rollout.disruptions.facts.podSelector,
-    podHoldScope: driver.podHoldScope,
-    isNewRollout,
-    isNewRound,
-    isTargetKnown,
-    shootInfo: cluster.shootInfo,
+    nodes: rollout.nodes.filter(({ state }) => state !== 'leaving'),
     setAside,
     controlPlane: rollout.controlPlane(),
     classifyRemoval: driver.classifyRemoval,
-  } satisfies Partial<StartInput>;
+    pods: cluster.pods,
+    podSelector: rollout.disruptions.facts.podSelector,
+    shootInfo: cluster.shootInfo,
+    progress,
+    memory,
+    isNewRollout,
+    isNewRound,
+  };
 }
 
 function buildStartInput(rollout: RolloutContext, capacity: Capacity): StartInput {
-  const { driver, cluster } = rollout;
-  const { pods = [], otherPods = [] } = cluster;
-  const { alreadyCounted } = capacity;
+  const { pods = [], otherPods = [] } = rollout.cluster;
+  return Object.assign(collectRolloutFacts(rollout), buildStartLimits(rollout, capacity), {
+    pods: otherPods.length === 0 ? pods : [...pods, ...otherPods],
+    realPool: collectRealPoolFacts(rollout, capacity),
+    now: rollout.now,
+  });
+}
 
-  const selectionBlocker = rollout.selectionBlocker();
+function buildStartLimits(rollout: RolloutContext, capacity: Capacity): StartLimits {
+  const { alreadyCounted } = capacity;
   const startable = collectNodes([...capacity.withRoom, ...capacity.selectedByUser]);
   const surplus = lazy(() => findSurplusNodes(rollout, capacity.automatic));
+
+  return {
+    freeSlots: capacity.freeSlots - capacity.minReadyWaits.length,
+    isCounted: alreadyCounted.size === 0 ? undefined : (node) => alreadyCounted.has(node),
+    isBlocked: (node) => !startable.has(node),
+    isSurplus: (node) => surplus().has(node),
+    admit: (nodes, mayGo) => admitNodes(rollout, nodes, mayGo),
+    unavailableNodes: rollout.unavailableNodes(),
+    gates: rollout.driver.gates,
+  };
+}
+
+function collectRealPoolFacts(rollout: RolloutContext, capacity: Capacity): RealPoolFacts {
+  const { driver, cluster } = rollout;
+  const selectionBlocker = rollout.selectionBlocker();
   const awaitingOtherPools = lazy(() => findNodesAwaitingOtherPools(rollout));
 
-  return Object.assign(sharedStartInput(rollout), {
-    pods: otherPods.length === 0 ? pods : [...pods, ...otherPods],
-    freeSlots: capacity.freeSlots - capacity.minReadyWaits.length,
-    freeForUsers: countFreeSlotsForUsers(rollout, capacity),
-    isBlocked: (node: Node) => !startable.has(node),
-    isCounted: alreadyCounted.size === 0 ? undefined : (node: Node) => alreadyCounted.has(node),
-    awaitsOtherPool: ({ node }: RolloutNode) => awaitingOtherPools().has(node),
-    notYetCanary: (member: RolloutNode) => otherHostsBlocker(rollout, member),
-    members: rollout.nodes,
-    canGiveBack: rollout.disruptions.facts.canGiveBack !== false,
+  return {
     heartbeats: cluster.heartbeats,
     resourceSlices: cluster.resourceSlices,
     replicas: cluster.replicas,
     answers: cluster.answers,
+    members: rollout.nodes,
+    freeForUsers: countFreeSlotsForUsers(rollout, capacity),
+    missingCount: driver.missingCount ?? 0,
+    awaitsUser: selectionBlocker !== undefined && needsManualAction(selectionBlocker),
+    isAfterGap: driver.isAfterGap === true,
     staging: driver.staging,
-    missingCount: driver.missingCount,
+    awaitsOtherPool: ({ node }) => awaitingOtherPools().has(node),
+    notYetCanary: (member) => otherHostsBlocker(rollout, member),
     lostNodeDeadline: driver.lostNodeDeadline,
-    admit: (nodes: readonly Node[], mayGo?: (node: Node) => boolean) =>
-      admitNodes(rollout, nodes, mayGo),
-    unavailableNodes: rollout.unavailableNodes(),
-    gates: driver.gates,
-    isSurplus: (node: Node) => surplus().has(node),
-    // This is wider than the stop of a version: any blocker that needs a user counts.
-    isStopped: selectionBlocker !== undefined && needsManualAction(selectionBlocker),
-    restartsHoldOfOpenNodes: driver.restartsHoldOfOpenNodes ?? true,
-    now: rollout.now,
-  });
+  };
 }
 
 /** Returns undefined if no node that a user has selected can start. */
@@ -207,7 +219,7 @@ function decideStoredProgress(
 ): RolloutProgress | undefined {
   if (progress === undefined) return undefined;
 
-  const storesHistory = rollout.driver.recordsAll || needsHistory(rollout.rules());
+  const storesHistory = rollout.kind.recordsAll || needsHistory(rollout.rules());
   const stored = storesHistory ? progress : withoutHistory(rollout, progress);
   if (stored === undefined) return undefined;
 
@@ -230,10 +242,8 @@ function withoutHistory(
   const followsNodes = [tracked, podHoldSince, closed, longWaits, turnLength].some(
     (field) => field !== undefined,
   );
-  // `memory` is the part of the progress that is about health. A recurring pool, whose hosts ask
-  // for updates again and again, stores it outside the progress until its first node starts.
-  const storesMemoryApart =
-    rollout.driver.isRecurring === true && rollout.targets().progress === undefined;
+  // A recurring pool stores its memory outside the progress until its first node starts.
+  const storesMemoryApart = rollout.kind.isRecurring && rollout.targets().progress === undefined;
   if (!followsNodes && (storesMemoryApart || isEmptyMemory(memory))) return undefined;
 
   return {

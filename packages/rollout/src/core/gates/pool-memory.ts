@@ -19,7 +19,10 @@ export function decidePoolMemory(
   observation: Observation,
   failedWorkloads: PoolMemory['failedWorkloads'],
 ): PoolMemory | undefined {
-  const memory = { ...extractMemory(observation.context, observation.progress), failedWorkloads };
+  const memory = {
+    ...extractMemory(observation.context.kind, observation.progress),
+    failedWorkloads,
+  };
 
   const kept = needsWholeMemory(observation, memory) ? memory : keepUnresolved(memory);
   return isEmptyMemory(kept) ? undefined : kept;
@@ -27,7 +30,7 @@ export function decidePoolMemory(
 
 function needsWholeMemory(observation: Observation, memory: PoolMemory): boolean {
   const { context, stops } = observation;
-  const { members = [] } = context;
+  const members = context.realPool?.members ?? [];
 
   // A pool without nodes may only have a mistake in its selector.
   if (members.length === 0) return true;

@@ -152,7 +152,7 @@ function sortAnnouncedFirst(context: StartContext, nodes: readonly Node[]): read
 export function collectUnavailable(
   { pickedEarlier }: Queue,
   { unreleasedSlots }: Observation,
-  { unavailableNodes = emptyMap, nodeNamed }: StartContext,
+  { unavailableNodes, nodeNamed }: StartContext,
 ): Map<string, Node | undefined> {
   const unavailable = new Map<string, Node | undefined>(unavailableNodes);
   for (const { name } of pickedEarlier) unavailable.set(name, nodeNamed(name)?.node);

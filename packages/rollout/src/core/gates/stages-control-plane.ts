@@ -27,7 +27,7 @@ export function awaitEtcdAgreement(
   const quorumGate = createQuorumGate(queue, observation, driverView);
   return applyGate(queue, (node) => {
     const blocker = quorumGate(node);
-    return isEtcdOutageBlocker(blocker) && !driverView.isBlocked?.(node) ? blocker : undefined;
+    return isEtcdOutageBlocker(blocker) && !driverView.isBlocked(node) ? blocker : undefined;
   });
 }
 
@@ -41,7 +41,7 @@ export function putWorkersFirst(queue: Queue, observation: Observation): Partial
 
   const waitingWorkers = eligibleNodes(queue)
     .filter(({ name }) => !controlPlane.has(name))
-    .filter(({ name, node }) => !isBlocked?.(node) && !queue.late.has(name))
+    .filter(({ name, node }) => !isBlocked(node) && !queue.late.has(name))
     .map(({ node }) => node);
 
   return applyGate(queue, (node) => {
@@ -89,16 +89,17 @@ function awaitWorkers(
 
 /** Whether one of the nodes could start as soon as a slot is free. */
 function canStartAny({ admit }: StartContext, nodes: readonly Node[]): boolean {
-  const [first] = admit === undefined ? nodes : admit(nodes);
+  const [first] = admit(nodes);
   return first !== undefined;
 }
 
 /** If hosts ask for their updates themselves, a worker's request may still be on its way. */
-function awaitWorkerAgents({ time, members = [] }: StartContext, node: Node): Blocker | undefined {
+function awaitWorkerAgents({ time, realPool }: StartContext, node: Node): Blocker | undefined {
   const until = endOfWaitAfterAsking(node, askedTogetherMilliseconds, time);
   if (until === undefined) return undefined;
 
   const name = nameOf(node);
+  const members = realPool?.members ?? [];
   const mayWorkerAsk = members.some((member) => member.name !== name && member.phase === 'Idle');
   if (!mayWorkerAsk) return undefined;
 
@@ -124,7 +125,7 @@ export function explainControlPlaneWaits(
 
   const quorumGate = createQuorumGate(queue, observation, driverView);
   const peers = queue.nodes.filter(
-    ({ node }) => !driverView.isBlocked?.(node) && isControlPlaneNode(node),
+    ({ node }) => !driverView.isBlocked(node) && isControlPlaneNode(node),
   );
   const nextNames = [...queue.picked, ...(queue.stored.closed ?? [])].map(({ name }) => name);
   const nextPeer = nextNames.find((name) => peers.some((peer) => peer.name === name));

@@ -42,9 +42,8 @@ export function pickNodes(
   // An earlier stage has applied the rules about neighbours. Only a pick changes their answer.
   const mayGo = (node: Node): boolean =>
     picked.length === 0 || neighbourBlocker(driverView, node, unavailable) === undefined;
-  const admit = context.admit ?? admitEachNode;
 
-  for (const node of admit(candidates, mayGo)) {
+  for (const node of context.admit(candidates, mayGo)) {
     const name = nameOf(node);
     unavailable.set(name, node);
 
@@ -67,7 +66,7 @@ function rankCandidates(
   const { context } = observation;
   const quorumGate = createQuorumGate(queue, observation, driverView);
   const mayBePicked = ({ name, node }: RolloutNode): boolean => {
-    if (context.isBlocked?.(node)) return false;
+    if (context.isBlocked(node)) return false;
 
     // A node that waits for a later window may still be closed to new pods, so that its jobs end.
     if (queue.late.has(name) && !waitsForJobs(context, queue.turns, node)) return false;
@@ -80,13 +79,6 @@ function rankCandidates(
   const sorted = sortNodes(candidates.map(({ node }) => node));
   if (context.controlPlane === undefined) return sorted;
   return keepOneControlPlaneNode(sorted, (node) => node, context.admit);
-}
-
-/** The default for `admit`. It is lazy, because each pick changes the answers of `mayGo`. */
-function* admitEachNode(nodes: readonly Node[], mayGo: (node: Node) => boolean): Iterable<Node> {
-  for (const node of nodes) {
-    if (mayGo(node)) yield node;
-  }
 }
 
 /**
@@ -108,8 +100,7 @@ export function restartLostNodes(
     .filter((node) => quorumGate(node) === undefined);
   if (nodes.length === 0) return {};
 
-  const admitted = driverView.admit?.(nodes) ?? nodes;
-  return { reregistered: [...admitted].map(nameOf) };
+  return { reregistered: [...driverView.admit(nodes)].map(nameOf) };
 }
 
 /** Finds the nodes of this queue that keep a slot, although the driver sees them as waiting. */
@@ -124,7 +115,7 @@ function findReregisteredNodes(
     if (member?.state !== 'waiting') continue;
 
     const belongsToQueue = hasManualSelection(member) === queue.hasManualSelection;
-    if (belongsToQueue && !isBlocked?.(member.node)) reregistered.push(member);
+    if (belongsToQueue && !isBlocked(member.node)) reregistered.push(member);
   }
   return reregistered;
 }

@@ -39,7 +39,7 @@ export function skipLongWaits(queue: Queue, { context, progress }: Observation):
  * a limit while one without such pods only waits for another pool, which may be waiting for us.
  */
 export function yieldToOtherPools(queue: Queue, { context }: Observation): Partial<Queue> {
-  const { awaitsOtherPool } = context;
+  const awaitsOtherPool = context.realPool?.awaitsOtherPool;
   if (awaitsOtherPool === undefined) return {};
 
   const hasFreeNode = queue.nodes.some(
@@ -105,7 +105,7 @@ export function findHeldSurplus(
 
   for (const [name, blocker] of skipped) {
     if (blocker.code !== 'HELD_BY_POD') continue;
-    if (context.isSurplus?.(context.nodeNamed(name)!.node) === true) return blocker;
+    if (context.isSurplus(context.nodeNamed(name)!.node)) return blocker;
   }
   return undefined;
 }
@@ -118,7 +118,7 @@ function hasRoom(
   if (room > 0) return true;
 
   const mayNodesGo = selectionBlocker === undefined && freeSlots >= 0;
-  return mayNodesGo && nodes.some(({ node }) => isSurplus?.(node) === true);
+  return mayNodesGo && nodes.some(({ node }) => isSurplus(node));
 }
 
 /** A node that the gate refuses also loses its turn and is opened. */

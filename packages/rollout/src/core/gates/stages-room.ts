@@ -130,16 +130,16 @@ export function allowWorkloadTrial(queue: Queue, observation: Observation): Part
 
 /** If the next node becomes a canary, skips the nodes that should wait for a better one. */
 export function awaitBetterCanary(queue: Queue, observation: Observation): Partial<Queue> {
-  const { notYetCanary, nodeNamed } = observation.context;
+  const { realPool, nodeNamed } = observation.context;
   const isOrdinaryStart = queue.room > 0 && queue.restrictedTo === undefined;
-  if (notYetCanary === undefined || !isOrdinaryStart || !isCanaryNext(observation)) return {};
+  if (realPool === undefined || !isOrdinaryStart || !isCanaryNext(observation)) return {};
 
   return applyGate(queue, (node) => {
     // A node that an earlier update has left with a problem does not wait.
     const name = nameOf(node);
     if (observation.tracks.has(name)) return undefined;
 
-    return notYetCanary(nodeNamed(name)!);
+    return realPool.notYetCanary(nodeNamed(name)!);
   });
 }
 
@@ -156,8 +156,7 @@ export function preferTrialNodes(queue: Queue, observation: Observation): Partia
 
   // The best trial moves a workload that has failed before.
   const best = trialNodes.filter(
-    ({ name, node }) =>
-      movesPodsThatFailed(context, observation, name) && !context.isBlocked?.(node),
+    ({ name, node }) => movesPodsThatFailed(context, observation, name) && !context.isBlocked(node),
   );
   const preferred = best.length > 0 ? best : trialNodes;
   return { room: 1, trialNodes: new Set(preferred.map(({ node }) => node)) };

@@ -150,13 +150,13 @@ function applyNeighbourRules(
   observation: Observation,
   driverView: StartContext,
 ): Partial<Queue> {
-  const { policy, podsOn, now, unavailableNodes, gates: callerGates = [] } = driverView;
+  const { policy, podsOn, now, unavailableNodes, gates: callerGates } = driverView;
   const unavailable = collectUnavailable(queue, observation, driverView);
   if (unavailable.size === 0) return {};
 
   // gates.ts has already asked the caller's gates, given `unavailableNodes`. For the nodes that we
   // select, they are asked again only if that list lacks a node, such as one that is degraded.
-  const hasUnlistedNode = [...unavailable.keys()].some((name) => !unavailableNodes?.has(name));
+  const hasUnlistedNode = [...unavailable.keys()].some((name) => !unavailableNodes.has(name));
   const asksCallerGates = hasUnlistedNode || queue.hasManualSelection;
   const gates = asksCallerGates ? callerGates : [];
   if (policy.maxUnavailablePer === undefined && gates.length === 0) return {};

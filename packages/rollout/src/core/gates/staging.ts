@@ -76,7 +76,8 @@ interface StagingPlan {
  * Unless something else blocks it or the pool, its status says that it "is about to be selected".
  */
 export function stageFirst(context: StartContext, selection: Selection): StagingPlan {
-  const { staging, policy, now } = context;
+  const { policy, now } = context;
+  const staging = context.realPool?.staging;
   if (staging === undefined) return { picked: selection.picked, waits: new Map(), toAsk: [] };
 
   const facts = { checksum: staging.checksum, policy, now };
@@ -168,7 +169,7 @@ function chooseNodesToStageAhead(
   { picked, candidates, inOrder, freeSlots }: Selection,
 ): readonly Node[] {
   const unstaged = candidates
-    .filter(({ node }) => hasOsToStage(node) && !context.isBlocked?.(node))
+    .filter(({ node }) => hasOsToStage(node) && !context.isBlocked(node))
     .map(({ node }) => node);
 
   const pickedNames = new Set(picked.map(({ name }) => name));

@@ -45,7 +45,7 @@ import { windowWarnings } from './window.js';
  */
 export function decideStarts(pool: StartContext): Starts {
   if (isBetweenRollouts(pool)) {
-    return pool.isRecurring ? watchEarlierRounds(observe(pool)) : noStarts;
+    return pool.kind.isRecurring ? watchEarlierRounds(observe(pool)) : noStarts;
   }
 
   // What do the nodes and their pods show?
@@ -132,7 +132,7 @@ function watchEarlierRounds(observation: Observation): Starts {
  * has lost a GPU. Of the nodes that no longer exist, it has counted only `missingCount`.
  */
 function countOverlookedSlots(
-  { nodeNamed, missingCount = 0 }: StartContext,
+  { nodeNamed, realPool }: StartContext,
   { unreleasedSlots }: Observation,
 ): number {
   let working = 0;
@@ -142,7 +142,7 @@ function countOverlookedSlots(
     if (member === undefined) missing += 1;
     else if (member.isWorking) working += 1;
   }
-  return working + Math.max(0, missing - missingCount);
+  return working + Math.max(0, missing - (realPool?.missingCount ?? 0));
 }
 
 /** Says why the next node in line may not start, or why the rollout may not end. */
@@ -206,7 +206,7 @@ function continueRollout(
   const areCanariesProven = hasSoaked(progress, pool.rules) && !isTrialDue;
 
   // Until a recurring pool has stored a progress, it keeps what it knows in its memory.
-  const needsMemory = pool.isRecurring === true && pool.progress === undefined;
+  const needsMemory = pool.kind.isRecurring && pool.progress === undefined;
 
   return {
     start: callGate.start,
@@ -268,7 +268,7 @@ function chooseShownBlocker(
   if (callGate.unfinished !== undefined) return callGate.unfinished;
 
   // The selection blocker need not apply to a node that a user has selected, but a check does.
-  const hasUserSelection = pool.freeForUsers !== undefined;
+  const hasUserSelection = pool.realPool?.freeForUsers !== undefined;
   if (hasUserSelection && callGate.blocker !== undefined) return callGate.blocker;
 
   return queue.selectionBlocker ?? callGate.blocker ?? queue.nodeWaitBlocker;

@@ -33,7 +33,7 @@ export function planAlert(observation: Observation): AlertPlan {
   const dueCalls = listNotifications(observation, firstStop, alert).filter(
     ({ name }) => !sentEarlier.has(name),
   );
-  const isAnswered = ({ id }: Call): boolean => own(context.answers, id) !== undefined;
+  const isAnswered = ({ id }: Call): boolean => own(context.realPool?.answers, id) !== undefined;
   const notified = [...sentEarlier, ...dueCalls.filter(isAnswered).map(({ name }) => name)];
 
   return {

@@ -123,7 +123,7 @@ function isFixBlockedByCordon(observation: Observation, member: RolloutNode): bo
 
   const { context } = observation;
   const startsDespiteCordon =
-    context.isCounted?.(member.node) === true && context.isBlocked?.(member.node) !== true;
+    context.isCounted?.(member.node) === true && !context.isBlocked(member.node);
   return !startsDespiteCordon;
 }
 
@@ -135,7 +135,7 @@ export function hasFindings({ findings }: Observation, workload: FailedWorkload)
 /** The application may be at fault as well as the version, so its repair is named first. */
 function adviseRepair({ context }: Observation, { name }: FailedWorkload): string {
   const repair = `repair the application if ${name} is at fault, or else give the pool a fixed version`;
-  if (context.hasConfiguredTarget !== true) return repair;
+  if (context.spec?.hasTarget !== true) return repair;
   return `${repair}; setting target back also helps, if apply can downgrade`;
 }
 

@@ -47,7 +47,7 @@ export function wayBackSteps(observation: Observation): WayBackSteps | undefined
 
 /** `context.nodes` would not do here, because it drops the marks of a node that keeps its slot. */
 function membersOf({ context }: Observation): readonly RolloutNode[] {
-  return context.members ?? [];
+  return context.realPool?.members ?? [];
 }
 
 /** Lists the nodes that have the version, may have it, or will have it when they next take pods. */

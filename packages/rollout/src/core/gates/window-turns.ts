@@ -45,7 +45,7 @@ export function windowTurns(
   const tooSlowButDue = tooSlow.filter(({ node }) => !late.has(nameOf(node)));
   const first = tooSlowButDue.length > 0 ? tooSlowButDue : fitting;
 
-  const startable = nodes.filter(({ node }) => !context.isBlocked?.(node));
+  const startable = nodes.filter(({ node }) => !context.isBlocked(node));
   return {
     fitting,
     late,
@@ -86,5 +86,5 @@ function isAnyKeptBackByWindow(
   nodes: readonly RolloutNode[],
   late: WindowTurns['late'],
 ): boolean {
-  return nodes.some(({ node }) => !isBlocked?.(node) && late.has(nameOf(node)));
+  return nodes.some(({ node }) => !isBlocked(node) && late.has(nameOf(node)));
 }

@@ -33,11 +33,11 @@ export function followAffectedNodes(
 }
 
 function findNodesWithVersion(
-  { nodes, nodeNamed, isRecurring }: StartContext,
+  { nodes, nodeNamed, kind }: StartContext,
   nodesWithFailures: readonly string[],
 ): readonly RolloutNode[] {
   const doneNodes = nodes.filter(({ state }) => state === 'done');
-  if (isRecurring !== true) return doneNodes;
+  if (!kind.isRecurring) return doneNodes;
 
   // In a recurring pool, a host that has not asked for the update is done too. So a host counts if
   // this rollout has updated it, or if its update is no older than that of a node with a failure.

@@ -37,7 +37,7 @@ export function compareWithBaseline(
   baseline: Baseline,
   member: RolloutNode,
   suspectPods: readonly Pod[],
-  { rules, resourceSlices }: StartContext,
+  { rules, realPool }: StartContext,
 ): readonly Regression[] {
   const before = baseline.node;
   if (before === undefined || !rules.comparesWithBaseline) return [];
@@ -45,7 +45,7 @@ export function compareWithBaseline(
 
   return [
     ...compareAllocatable(before, member, rules),
-    ...compareDraDevices(before, resourceSlices, member.name, rules.mayChange),
+    ...compareDraDevices(before, realPool?.resourceSlices, member.name, rules.mayChange),
     ...compareConditions(before, member, rules),
     ...compareTaints(before, member, rules),
     ...compareDaemons(baseline, suspectPods, rules),

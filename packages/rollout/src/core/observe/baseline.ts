@@ -42,15 +42,13 @@ export function captureBaseline(context: StartContext, member: RolloutNode): Bas
   return { node: captureNode(context, member), unready };
 }
 
-function captureNode(
-  { rules, resourceSlices }: StartContext,
-  { name, node }: RolloutNode,
-): NodeBaseline {
+function captureNode({ rules, realPool }: StartContext, { name, node }: RolloutNode): NodeBaseline {
   const baseline = {
     devices: Object.fromEntries(fitIntoBaseline(allocatableDevices(node))),
     taints: fitIntoBaseline(comparableTaints(node).map(taintName).sort()),
     conditions: Object.fromEntries(fitIntoBaseline(comparableConditions(node))),
   };
+  const resourceSlices = realPool?.resourceSlices;
   if (!resourceSlices?.length) return baseline;
 
   const draDevices = [...(countDraDevices(resourceSlices, name, rules.mayChange) ?? [])];

@@ -115,7 +115,7 @@ function faultsOfLapsedStops(
 
   return failedWorkloads
     .filter(hasLapsed)
-    .filter((workload) => isNewRollout === true || isNewLapse(workload))
+    .filter((workload) => isNewRollout || isNewLapse(workload))
     .map(({ name }) => ({ subject: name }));
 }
 

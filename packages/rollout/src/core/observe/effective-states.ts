@@ -18,7 +18,7 @@ export function withEffectiveStates(
   { tracks, unreleasedSlots }: Pick<Tracking, 'tracks' | 'unreleasedSlots'>,
   currentZone: string | undefined,
 ): StartContext {
-  const hasSetAside = (context.setAside?.size ?? 0) > 0;
+  const hasSetAside = context.setAside.size > 0;
   if (!hasSetAside && unreleasedSlots.size === 0) return context;
 
   const overrides = new Map([
@@ -42,7 +42,7 @@ function overrideSetAsideNodes(
   tracks: Tracking['tracks'],
 ): ReadonlyMap<string, RolloutNode> {
   const overrides = new Map<string, RolloutNode>();
-  for (const name of setAside?.keys() ?? []) {
+  for (const name of setAside.keys()) {
     const member = nodeNamed(name);
     if (member === undefined || !takesNoSlot(setAside, name)) continue;
 

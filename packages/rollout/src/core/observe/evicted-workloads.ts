@@ -77,7 +77,7 @@ export function findWaveProblem(
   if (hasRunningUpdate(context)) return undefined;
 
   const podsWithRegressions = progress.lastWave
-    .filter((name) => !context.setAside?.has(name))
+    .filter((name) => !context.setAside.has(name))
     .flatMap((name) => workloadHealth.regressionsOn(name, tracks.get(name)))
     .map(({ pod }) => pod);
   return findRecoveryProblem(context, progress, podsWithRegressions);
@@ -140,7 +140,7 @@ function readEvictedWorkloads(
  * more crash loops than before.
  */
 function findWorkloadProblem(
-  { rules, replicas }: StartContext,
+  { rules, realPool }: StartContext,
   workload: EvictedWorkload,
 ): RecoveryProblem | undefined {
   const { uid, readyBefore, pods, crashing: crashingBefore = 0, isFinite } = workload;
@@ -156,7 +156,7 @@ function findWorkloadProblem(
   // A pod that runs to completion is also fine once it has finished its work.
   const isUp = (pod: Pod): boolean =>
     isFinite === true ? !isUnreadyAndUnfinished(pod) : isReady(pod);
-  const desiredCount = own(replicas, uid);
+  const desiredCount = own(realPool?.replicas, uid);
   const wantedCount = Math.min(readyBefore, desiredCount ?? readyBefore);
   const upCount = countWhere(pods, isUp);
   if (upCount >= wantedCount) return undefined;

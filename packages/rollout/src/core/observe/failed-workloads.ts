@@ -129,8 +129,7 @@ function findPodsOnVersion(
 ): readonly Pod[] {
   // In a recurring pool, a host that has not asked for the update is done too. It counts only if
   // the pool has gone back to what that host runs.
-  const countsEveryHost =
-    context.isRecurring !== true || isVersionReplaced(context, workload, facts);
+  const countsEveryHost = !context.kind.isRecurring || isVersionReplaced(context, workload, facts);
 
   // For a stop, the record lists the nodes that have the failed version or a later one.
   const hasVersion = (member: RolloutNode): boolean =>
@@ -249,7 +248,7 @@ export function carryWorkloadsToNewRollout(
 ): readonly FailedWorkload[] {
   // A recurring pool's next round may bring the same version. So an accepted workload keeps its
   // entry while one of its pods is down.
-  if (context.isNewRound === true) {
+  if (context.isNewRound) {
     const { pods = [] } = context;
     const hasUnreadyPod = (workload: FailedWorkload): boolean =>
       pods.some((pod) => !isReady(pod) && isPodOf(workload, pod));

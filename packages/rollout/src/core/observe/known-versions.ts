@@ -18,6 +18,7 @@ import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { createAffectedNodeTest } from './affected-nodes.js';
 import { activeStops } from './failed-workloads.js';
+import { doHostsChooseVersion } from './later-versions.js';
 import { wasUnhealthy } from './nodes.js';
 import type { KnownVersions } from './workload-peers.js';
 
@@ -62,7 +63,7 @@ function collectClues(
   progress: RolloutProgress,
   tracks: readonly Track[],
 ): VersionClues {
-  const { members = context.nodes } = context;
+  const members = context.realPool?.members ?? context.nodes;
   const pastUpdate = tracks.filter(({ state }) => state !== 'updating');
   const isOfThisRollout = (member: RolloutNode): boolean => member.isOfThisRollout === true;
   const hasGotVersion = (member: RolloutNode): boolean =>
@@ -110,7 +111,7 @@ function isOld(clues: VersionClues, name: string): boolean {
 
 function isNew(clues: VersionClues, member: RolloutNode): boolean {
   if (member.state !== 'done' || isOld(clues, member.name)) return false;
-  if (clues.context.isRecurring !== true) return true;
+  if (!clues.context.kind.isRecurring) return true;
 
   // In a recurring pool, a host can be done without having got the version.
   if (hasUnknownVersion(clues, member)) return false;
@@ -143,8 +144,7 @@ function isReadyAndUnchanged(clues: VersionClues, { name, node }: RolloutNode): 
  */
 function mayNotHaveAskedYet(clues: VersionClues, member: RolloutNode): boolean {
   const { context } = clues;
-  const isVersionUnnamed = context.isRecurring === true && context.configuredVersion === undefined;
-  if (!isVersionUnnamed || wasRecentlyUpdated(context, member)) return false;
+  if (!doHostsChooseVersion(context) || wasRecentlyUpdated(context, member)) return false;
 
   return !mayHaveJoinedWithVersion(clues, member) && !showsNewKernel(clues, member);
 }
@@ -165,7 +165,7 @@ function showsNewKernel({ newKernels, oldKernels }: VersionClues, member: Rollou
 /** Whether the node was updated in the running rollout or in the last 24 hours. */
 export function wasRecentlyUpdated(context: StartContext, member: RolloutNode): boolean {
   const { progress, memory, isNewRollout } = context;
-  const isRolling = progress !== undefined && isNewRollout !== true;
+  const isRolling = progress !== undefined && !isNewRollout;
   if (isRolling && member.isOfThisRollout === true) return true;
   return isOfLastDay(context, progress ?? memory, successTime(member.marks));
 }
@@ -185,8 +185,8 @@ export function isOfLastDay(
   return clock - updatedAt < day;
 }
 
-export function isNodeDown({ heartbeats }: StartContext, { name, node }: RolloutNode): boolean {
-  return !isReady(node) || isDead(heartbeats, name);
+export function isNodeDown({ realPool }: StartContext, { name, node }: RolloutNode): boolean {
+  return !isReady(node) || isDead(realPool?.heartbeats, name);
 }
 
 /** Whether the node is down, and went down more than 24 hours after its update. */

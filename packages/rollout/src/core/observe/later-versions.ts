@@ -71,14 +71,19 @@ function addFailedVersions(
   return { targets, kernels, until: findLatestClaimTime(context.nodes) };
 }
 
+/** Whether a recurring pool names no version, so that each update may bring a host another one. */
+export function doHostsChooseVersion({ kind, spec }: StartContext): boolean {
+  return kind.isRecurring && spec?.version === undefined;
+}
+
 /** Returns the version that the pool asks of a node. */
 function identifyTargetVersion(
-  { isRecurring, configuredVersion, isTargetKnown }: StartContext,
+  { kind, spec }: StartContext,
   { target, state, node }: RolloutNode,
 ): Version {
   // The target of such a pool's nodes changes with each round, and with each edit of a command.
-  if (isRecurring === true) return configuredVersion;
-  if (isTargetKnown !== false) return target;
+  if (kind.isRecurring) return spec?.version;
+  if (kind.isTargetKnown) return target;
 
   // A conductor learns what the Shoot asks for only from the nodes that have it.
   const { kernelVersion, osImage, kubeletVersion } = node.status?.nodeInfo ?? {};
@@ -175,8 +180,7 @@ export function hasLaterVersion(
 ): boolean {
   if (accused === undefined) return false;
 
-  const namesNoVersion = context.isRecurring === true && context.configuredVersion === undefined;
-  if (namesNoVersion) return accused.isLeft === true;
+  if (doHostsChooseVersion(context)) return accused.isLeft === true;
 
   // The pool needs a new target, and must not have gone back to one that has failed.
   const hasFailedTarget = (member: RolloutNode): boolean =>

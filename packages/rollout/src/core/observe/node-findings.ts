@@ -97,7 +97,7 @@ function isWaitingWithoutHistory(pool: JudgedPool, { name, state }: RolloutNode)
 
   // A pool whose hosts ask for updates again and again keeps its health between rollouts. `exposed`
   // lists the nodes with a version on which a workload has failed.
-  const remembersPool = context.isRecurring === true || progress.exposed !== undefined;
+  const remembersPool = context.kind.isRecurring || progress.exposed !== undefined;
   return !remembersNode && !remembersPool;
 }
 

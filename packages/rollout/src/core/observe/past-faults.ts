@@ -201,18 +201,17 @@ export function faultsInNewRollout(
   context: StartContext,
   { harms }: RolloutProgress,
 ): RolloutProgress['harms'] {
-  const { isNewRound, isRecurring, time } = context;
+  const { isNewRollout, isNewRound, kind, time } = context;
   const isExpired = ({ isAnswered, seenAt }: PastFault): boolean =>
     isAnswered === true && time - Date.parse(seenAt) >= day;
   const remaining = harms?.filter((fault) => !isExpired(fault));
 
   // The target of a recurring pool, whose hosts ask for updates again and again, also changes with
   // each round. That need not bring another version.
-  const isNewTargetReported = context.isNewRollout === true;
-  const mayBeSameVersion = !isNewTargetReported || isNewRound === true;
+  const mayBeSameVersion = !isNewRollout || isNewRound;
   if (mayBeSameVersion) return remaining;
 
   // A new target is another version, and has its own canary. A recurring pool still keeps the
   // entries, because a host that was downgraded may not ask for the new target.
-  return isRecurring === true ? markFaultsAnswered(remaining) : undefined;
+  return kind.isRecurring ? markFaultsAnswered(remaining) : undefined;
 }

@@ -50,8 +50,8 @@ export function followProvenWorkloads(
   progress: RolloutProgress,
   soaking: readonly string[],
 ): RolloutProgress['proven'] {
-  // A forecast only simulates the rollout. It passes no `members`, and proves nothing.
-  const { members = [] } = context;
+  // A forecast only simulates the rollout. It proves nothing.
+  const members = context.realPool?.members ?? [];
   if (members.length === 0) return progress.proven;
 
   const updates = findRecentUpdates(context, members);
@@ -74,7 +74,7 @@ function findRecentUpdates(
   const updates: Pick<Update, 'member' | 'endedAt'>[] = [];
   for (const member of members) {
     // Only a recurring pool also counts the updates of earlier rollouts.
-    if (context.isRecurring !== true && member.isOfThisRollout !== true) continue;
+    if (!context.kind.isRecurring && member.isOfThisRollout !== true) continue;
 
     const endedAt = successTime(member.marks);
     if (endedAt !== undefined && wasRecentlyUpdated(context, member)) {
@@ -153,7 +153,7 @@ function canProveWorkloads(
   if (time - endedAt < provingTime(rules) || soaking.includes(member.name)) return false;
 
   // A node that is set aside is not watched, so its faults would not show.
-  if (setAside?.has(member.name) === true) return false;
+  if (setAside.has(member.name)) return false;
 
   return !wasUnhealthy(progress, member.name) && !hasHadFault(progress.harms ?? [], member);
 }

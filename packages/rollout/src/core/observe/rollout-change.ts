@@ -1,6 +1,7 @@
 // Notices that a new rollout has begun since the progress was stored, and says which parts of that
 // progress still apply.
 import { parseRequestTarget } from '@gardener-inplace/node-state/internal';
+import type { PoolKind } from '../kinds.js';
 import { awaitsVersion, type RolloutNode } from '../node.js';
 import { noProgress, type PoolMemory, type RolloutProgress } from '../record/progress.js';
 import { type Track, unpackTracks } from '../record/track.js';
@@ -36,7 +37,7 @@ function resetProgress(context: StartContext, stored: RolloutProgress): RolloutP
   // The pods that the last version took down are still missing, and their absence is no reason to
   // ignore a failure.
   const { workloads, workloadFacts, unseenSince } = stored;
-  const memory = extractMemory(context, stored);
+  const memory = extractMemory(context.kind, stored);
 
   // The pods that nodes wait for are the same for any version.
   const { longWaits, turnLength } = stored;
@@ -48,7 +49,7 @@ function resetProgress(context: StartContext, stored: RolloutProgress): RolloutP
  * one. Only a recurring pool also keeps it after a rollout has ended, and keeps `lastEndedAt`.
  */
 export function extractMemory(
-  { isRecurring }: Pick<StartContext, 'isRecurring'>,
+  { isRecurring }: Pick<PoolKind, 'isRecurring'>,
   progress: RolloutProgress,
 ): PoolMemory {
   const { wasReady, broken, ill, failedWorkloads, exposed, proven, harms, lastEndedAt } = progress;
@@ -60,7 +61,7 @@ export function extractMemory(
     exposed,
     proven,
     harms,
-    lastEndedAt: isRecurring === true ? lastEndedAt : undefined,
+    lastEndedAt: isRecurring ? lastEndedAt : undefined,
   };
 }
 
@@ -69,7 +70,7 @@ export function extractMemory(
  * target, but a finished node that needs another update also shows that the pool has changed.
  */
 function beginsNewRollout(context: StartContext, stored: RolloutProgress): boolean {
-  if (context.isNewRollout === true) return true;
+  if (context.isNewRollout) return true;
 
   const isRunning = (name: string): boolean => stored.running.some((entry) => entry.name === name);
   return [...stored.lastWave, ...stored.canaries].some(

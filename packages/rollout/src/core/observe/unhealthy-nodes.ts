@@ -96,12 +96,13 @@ export function observeHealth(
 }
 
 function listJudgedNodes(pool: WatchedPool): readonly RolloutNode[] {
-  const { members = [], nodeNamed } = pool.context;
+  const { realPool, nodeNamed } = pool.context;
+  const members = realPool?.members ?? [];
   const isJudged = (member: RolloutNode): boolean =>
     isWatched(pool, member) && mayBeJudged(pool.context, member);
   if (members.length > 0) return members.filter(isJudged);
 
-  // A forecast only simulates the rollout. It passes no `members`, and only its canaries count.
+  // A forecast only simulates the rollout, so only its canaries count.
   const canaries = pool.progress.canaries.map((name) => nodeNamed(name));
   return canaries.filter((member) => member !== undefined).filter(isJudged);
 }
@@ -121,7 +122,7 @@ function isWatched(pool: WatchedPool, member: RolloutNode): boolean {
 
 /** A node is not judged while it is set aside, is being removed, or another pool has it. */
 function mayBeJudged({ setAside }: StartContext, member: RolloutNode): boolean {
-  if (setAside?.has(member.name) || member.isInOtherPool === true) return false;
+  if (setAside.has(member.name) || member.isInOtherPool === true) return false;
   return !member.isBeingDeleted && whyBeingRemoved(member.node) === undefined;
 }
 
@@ -135,7 +136,7 @@ function findProblemsOnJoinedNodes(pool: WatchedPool): readonly Finding[] {
   const hasMovedPods = context.progress !== undefined && progress.wasReady !== undefined;
   if (!hasMovedPods) return [];
 
-  const joined = (context.members ?? [])
+  const joined = (context.realPool?.members ?? [])
     .filter((member) => workloadHealth.mayBeNew(member))
     .filter((member) => !isWatched(pool, member) && mayBeJudged(context, member));
 

@@ -87,7 +87,7 @@ function createHealthContext(
   memory: PoolMemory,
   versions: KnownVersions,
 ): HealthContext {
-  const members = context.members ?? context.nodes;
+  const members = context.realPool?.members ?? context.nodes;
 
   return {
     context,

@@ -50,7 +50,7 @@ export function followProof(
 
   // If the driver does not report new targets, only a canary that needs another update shows one.
   // In such a pool, a soak that has passed counts only while one of its canaries remains.
-  const wouldNoticeNewTarget = context.isTargetKnown === true || remaining.length > 0;
+  const wouldNoticeNewTarget = context.kind.isTargetKnown || remaining.length > 0;
   if (hasSoaked(progress, context.rules) && wouldNoticeNewTarget) {
     return { ...progress, canaries: remaining };
   }
@@ -115,7 +115,7 @@ function mayBeCanary(
   name: string,
 ): boolean {
   // `tracks` has the nodes that have had a slot, and that the rollout still watches.
-  if (!tracks.has(name) || setAside?.has(name)) return false;
+  if (!tracks.has(name) || setAside.has(name)) return false;
   if (workloadTrialNode(progress) === name) return false;
 
   const member = nodeNamed(name);

@@ -132,7 +132,7 @@ export function needsMoreCanaries(
 ): boolean {
   if (canaries.length >= rules.canary) return false;
   return automaticNodes(nodes).some(
-    (member) => awaitsVersion(member) && !setAside?.has(member.name),
+    (member) => awaitsVersion(member) && !setAside.has(member.name),
   );
 }
 

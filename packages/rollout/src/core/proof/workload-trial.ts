@@ -42,7 +42,7 @@ function findWorkloadsToTry(
   progress: RolloutProgress,
   facts: Tracking & Health,
 ): readonly NamedWorkload[] {
-  if (context.canGiveBack !== true) return [];
+  if (!context.kind.canGiveBack) return [];
   if (hasRunningUpdate(context)) return [];
   if (facts.updated.length === 0 || mustPodsStay(context, facts)) return [];
 
@@ -55,8 +55,8 @@ function findWorkloadsToTry(
  * Whether a user wants the pods to stay where they are. The user shows that by cordoning an updated
  * node, or by taking the way back.
  */
-export const mustPodsStay = ({ members = [] }: StartContext, { updated }: Health): boolean =>
-  updated.some(({ marks }) => marks.cordoned) || members.some(hasWayBackCordon);
+export const mustPodsStay = ({ realPool }: StartContext, { updated }: Health): boolean =>
+  updated.some(({ marks }) => marks.cordoned) || realPool?.members.some(hasWayBackCordon) === true;
 
 /**
  * The workloads that block the version and have trials left. Empty while any workload that blocks

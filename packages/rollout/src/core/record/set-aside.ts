@@ -187,27 +187,27 @@ export const knownUid = (
 
 /** Whether a user has set the node or workload with this name aside as `accepted`. */
 export function isAccepted(
-  { setAside }: { readonly setAside?: SetAsideNodes | undefined },
+  { setAside }: { readonly setAside: SetAsideNodes },
   name: string,
 ): boolean {
-  return setAside?.get(name)?.as === 'accepted';
+  return setAside.get(name)?.as === 'accepted';
 }
 
 /**
  * Whether the node takes no slot, whatever its state. An accepted node is in service, so it still
  * counts against the limit if it goes down.
  */
-export function takesNoSlot(setAside: SetAsideNodes | undefined, name: string): boolean {
-  const entry = setAside?.get(name);
+export function takesNoSlot(setAside: SetAsideNodes, name: string): boolean {
+  const entry = setAside.get(name);
   return entry !== undefined && entry.as !== 'accepted';
 }
 
 /** The blocker of a node that is set aside. Undefined for any other node. */
 export function setAsideBlocker(
-  setAside: SetAsideNodes | undefined,
+  setAside: SetAsideNodes,
   name: string,
 ): Blocker<'SET_ASIDE'> | undefined {
-  const entry = setAside?.get(name);
+  const entry = setAside.get(name);
   if (entry === undefined) return undefined;
 
   const undo = advice({ type: 'undo-set-aside', node: name, intro: 'to end that,' });

@@ -127,14 +127,14 @@ export function withDrainDeadline(
 
 /** Like `updateReason`, with the node's own timeout and its wait for permission to reboot. */
 export function updateReasonInPool(rollout: RolloutContext, member: RolloutNode): Blocker {
-  const { policy, driver, now } = rollout;
+  const { policy, kind, now } = rollout;
   if (member.phase === 'Updating' && rebootRequest(member) !== undefined) {
     const blocker = rebootBlocker(rollout, member);
     if (blocker !== undefined) return blocker;
   }
 
   const timeout = parseTimeout(member.settings.updateTimeout, policy.updateTimeoutMilliseconds);
-  return updateReason(member, timeout, now, driver.updater);
+  return updateReason(member, timeout, now, kind.updater);
 }
 
 /** Says what a node waits for from its ready mark until its agent succeeds. */
@@ -142,7 +142,7 @@ export function updateReason(
   member: UpdatingNode,
   timeoutMilliseconds: number,
   now: string,
-  updater = 'the node agent',
+  updater: string,
 ): Blocker {
   const { phase, marks } = member;
   if (phase === 'Failed') return failedUpdateReason(member, updater);

@@ -39,7 +39,7 @@ function planOutdatedNode(rollout: UpdateContext, member: RolloutNode): Decision
   const effects: (Effect | ExtraEffect)[] = [...row.then];
   // In a recurring pool, each host asks for its own updates. The nodes become outdated at different
   // times, so each one records when it began to wait.
-  if (rollout.driver.isRecurring === true) effects.push('join queue');
+  if (rollout.kind.isRecurring) effects.push('join queue');
   effects.push(...planCandidateTaint(rollout, member));
 
   return decide('candidate', `Node/${member.name}`, row.why, markNode(rollout, member, effects));
@@ -101,7 +101,7 @@ function resetGardenerDrain(rollout: UpdateContext, member: RolloutNode): Decisi
  */
 function releaseWithoutUpdate(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   const decision = planTransition(rollout, member, { kind: 'release', event: 'template-reverted' });
-  if (decision === undefined || rollout.driver.isRecurring !== true) return decision;
+  if (decision === undefined || !rollout.kind.isRecurring) return decision;
 
   const cause = wasDownWhileWaiting(member.node)
     ? "it has been down meanwhile, so something else may have rebooted it without a drain, such as the host's own updater"

@@ -137,8 +137,8 @@ function decideSlotAction(rollout: UpdateContext, observed: ObservedSlot): SlotA
  * Whether another InPlacePool is responsible for the slot. Either that pool has taken the node
  * over, or it has made the claim that the slot was recorded for, and closes the slot itself.
  */
-function belongsToOtherPool({ driver, id }: UpdateContext, observed: ObservedSlot): boolean {
-  if (driver.isRecurring !== true) return false;
+function belongsToOtherPool({ kind, id }: UpdateContext, observed: ObservedSlot): boolean {
+  if (!kind.sharesNodes) return false;
   if (observed.isClaimedElsewhere) return true;
 
   const isForOtherPool = poolNamedIn(observed.slot.target) !== poolNamedIn(id);

@@ -54,8 +54,8 @@ function withdrawUnansweredRequest(
   rollout: UpdateContext,
   member: RolloutNode,
 ): Decision | undefined {
-  const { driver, policy, now } = rollout;
-  if (driver.isRecurring !== true || !isUnanswered(member.node, now)) return undefined;
+  const { kind, policy, now } = rollout;
+  if (!kind.isRecurring || !isUnanswered(member.node, now)) return undefined;
 
   return changeRequest(rollout, member, {
     value: formatStagingRequest(member.node, policy.owner, now, withdrawnChecksum),

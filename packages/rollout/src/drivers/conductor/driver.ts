@@ -2,6 +2,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { readAs } from '@gardener-inplace/node-state/internal';
 import { createPoolDisruptions, createRollout } from '../../core/create.js';
+import { poolKinds } from '../../core/kinds.js';
 import { classifyDeparture } from '../../core/observe/nodes.js';
 import { parseProgress } from '../../core/record/progress-format.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
@@ -68,12 +69,12 @@ export function createConductorRollout(
   // Drains in other pools use the same disruption budgets, if there are any.
   const nodesOfOtherPools = view.budgets.length === 0 ? [] : view.otherNodes.map(observeNode);
   const progress = readProgressForGates(view);
-  const pool = describePool(view, snapshot, progress, nodesOfOtherPools);
+  const kind = drains ? poolKinds.conductor : poolKinds.selectingConductor;
+  const pool = { kind, ...describePool(view, snapshot, progress, nodesOfOtherPools) };
   const disruptions = createPoolDisruptions(pool, policy, record && rolloutStartTime(record), {
     otherNodes: readOtherNodesLazily(snapshot),
     podSelector: selectAllButOwnPod(view),
     draining: listDrainingNodes(view, [...pool.nodes, ...nodesOfOtherPools]),
-    canGiveBack: drains,
   });
 
   const driver: Driver<ConductedNode> = {
@@ -84,10 +85,9 @@ export function createConductorRollout(
     gates: [],
     describeOutages: () => describeOutages(pool),
     disruptions,
-    followTargets: () => ({ progress, isNewRollout: isNewRollout(view), isTargetKnown: false }),
-    recordsAll: true,
+    followTargets: () => ({ progress, isNewRollout: isNewRollout(view) }),
     staging: stages ? {} : undefined,
-    restartsHoldOfOpenNodes: snapshot.isAfterGap === true,
+    isAfterGap: snapshot.isAfterGap === true,
     classifyRemoval: (name, uid) => classifyRemoval(view, snapshot, name, uid),
     lostNodeDeadline: (startedAt) => Date.parse(startedAt) + view.deadlineMilliseconds,
   };
@@ -95,8 +95,7 @@ export function createConductorRollout(
 }
 
 /** Whether the conductor drains nodes before it selects them. Only then can it give them back. */
-export const drainsFirst = ({ disruptions }: ConductorRollout): boolean =>
-  disruptions.facts.canGiveBack;
+export const drainsFirst = ({ kind }: ConductorRollout): boolean => kind.canGiveBack;
 
 /**
  * Reads the stored progress of the running rollout, without the nodes that lost their slot before
@@ -131,7 +130,7 @@ function describePool(
   snapshot: DrainingSnapshot,
   progress: RolloutProgress | undefined,
   nodesOfOtherPools: readonly ObservedNode[],
-): RolloutPool<ConductedNode> {
+): Omit<RolloutPool<ConductedNode>, 'kind'> {
   const { record } = view;
   const nodes = deriveConductedNodes(view);
   return {

@@ -1,7 +1,7 @@
 // Forecasts a conducted rollout, by turning the conductor's view into the input of `simulate`.
 import type { Input } from '@gardener-inplace/api';
 import { requireTimestamp } from '@gardener-inplace/api/internal';
-import { sharedStartInput } from '../../core/gates/plan-starts.js';
+import { collectRolloutFacts } from '../../core/gates/plan-starts.js';
 import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutAssumptions } from '../../core/forecast/assumptions.js';
@@ -35,9 +35,9 @@ export function forecastConductor(
   const rollout = createConductorRollout(withCurrentSlots(view), snapshot, policy, now);
 
   const input = {
-    ...sharedStartInput(rollout),
+    ...collectRolloutFacts(rollout),
     nodes: rollout.nodes.map((member) => toForecastNode(rollout, member)),
-    pods: view.pods,
+    gates: rollout.driver.gates,
     budgets: forecastBudgets(rollout),
     drains: rollout.disruptions.facts,
     maxUnavailable: view.maxUnavailable,

@@ -79,7 +79,7 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
     case 'Failed':
       return isTimedOut(member, context)
         ? timeoutReason(member, context)
-        : updateReason(member, context.updateTimeoutMilliseconds, context.now);
+        : updateReason(member, context.updateTimeoutMilliseconds, context.now, context.updater);
     case 'Succeeded':
       return member.isReady ? reasons.move : notReadyReason(member, context.now);
   }

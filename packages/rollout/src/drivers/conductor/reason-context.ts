@@ -27,6 +27,7 @@ export interface ReasonContext {
   readonly unwritable: ConductorSnapshot['unwritable'];
   readonly setAside: SetAsideNodes;
   readonly updateTimeoutMilliseconds: number;
+  readonly updater: string;
   readonly isRolling: boolean;
   readonly now: string;
 }
@@ -46,6 +47,7 @@ export function createReasonContext(
     unwritable: unwritableNodes(rollout),
     setAside: rollout.setAside,
     updateTimeoutMilliseconds: rollout.policy.updateTimeoutMilliseconds,
+    updater: rollout.kind.updater,
     isRolling: !nodes.every(isDone) || poolBlocker !== undefined,
     now: rollout.now,
   };

@@ -11,6 +11,7 @@ import { parseTimeout } from '../../objects/time.js';
 import { refuseDrainPodSelector, requireKnownPolicyKeys } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { createPoolDisruptions, createRollout } from '../../core/create.js';
+import { poolKinds } from '../../core/kinds.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Driver, RolloutPool } from '../../core/types.js';
 import { judgeAppliedConfiguration } from './agent-configuration.js';
@@ -109,6 +110,7 @@ function createContext(
 
 function buildRolloutPool(view: PoolView, nodes: readonly MachineNode[]): RolloutPool<MachineNode> {
   return {
+    kind: poolKinds.machines,
     nodes,
     size: view.replicas,
     isAuto: view.isAuto,
@@ -139,8 +141,6 @@ function createMachinesDriver(
     prerequisite: () => surgeBlocker(view),
     nodeBlocker: ({ member }) => findMachineBlocker(facts, member),
     gates: [(node) => findCallerBlocker(snapshot, node)],
-    // Gardener waits for no pod, so a Shoot's update does only if its owner has asked for that.
-    podHoldScope: 'marked',
     groupOf: ({ member }) => groups().get(member.deployment)!,
     describeOutages: () => describeOutages(view),
 

@@ -11,6 +11,7 @@ import { readOnce } from '../../objects/shared-reading.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createPoolDisruptions, createRollout } from '../../core/create.js';
 import { computeLimitUse, resolveManualLimit, resolvePolicyLimit } from '../../core/gates/limit.js';
+import { poolKinds } from '../../core/kinds.js';
 import type { NodeFacts, RolloutNode } from '../../core/node.js';
 import { classifyDeparture, hasSlotInPool, withUpdateState } from '../../core/observe/nodes.js';
 import { collectSlots } from '../../core/record/record.js';
@@ -27,7 +28,7 @@ import type { NodesOptions, NodesSnapshot } from './types.js';
 /** What an InPlacePool knows beyond the snapshot of `planNodes`. */
 export interface Overlay extends NodeReader {
   /** Overrides these fields of the pool. */
-  readonly pool: Pick<RolloutPool, 'id' | 'isPaused'>;
+  readonly pool: Pick<RolloutPool, 'kind' | 'id' | 'isPaused'>;
   /** Overrides these members of the driver. */
   readonly driver: Partial<UpdateDriver>;
   /** Corrects the facts of a node by what its agent reports, and by what other pools do with it. */
@@ -105,6 +106,7 @@ function describePool(sources: RolloutSources): RolloutPool {
     .map((facts) => withUpdateState({ slots, record }, overlay?.completeNodeFacts(facts) ?? facts));
 
   return {
+    kind: poolKinds.nodes,
     nodes,
     id: record?.id ?? newPoolId(nodes, sources.now),
     size: nodes.length,
@@ -178,8 +180,6 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
     manualLimit: resolveManualLimit(policy, pool.size),
     unreadable: isRecordDamaged ? recordUnreadable('the stored state in "record"') : undefined,
     gates: options.gates ?? [],
-    // The caller of `planNodes` may have agents, or update the nodes itself.
-    updater: overlay === undefined ? 'the updater' : undefined,
     describeOutages: () => describeOutages(pool),
 
     followTargets: () => ({

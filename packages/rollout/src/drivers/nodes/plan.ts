@@ -153,7 +153,7 @@ function buildNextRecord(
 
   // A node that has left or is set aside may be a candidate although the rollout is over.
   const mayHaveCandidates = !isOver || departed.length > 0 || rollout.setAside.size > 0;
-  const needsMemory = rollout.driver.isRecurring === true && progress === undefined;
+  const needsMemory = rollout.kind.isRecurring && progress === undefined;
 
   return {
     templateHash: target,

@@ -22,7 +22,7 @@ const down = { ...waiting, isDown: true };
 const ownLimit = { limit: { maxUnavailable: 1, usedUp: () => blocked('SLOT', 'own limit') } };
 
 /** The pool has one group, and may have two unavailable nodes. */
-function count({ nodes, lost = [], setAside, ...pool }: Pool) {
+function count({ nodes, lost = [], setAside = new Map(), ...pool }: Pool) {
   const group = { size: nodes.length, surge: 0, joining: 0, ...pool.group };
   const capacity = new Capacity({ maxUnavailable: 2, setAside }, [group], lost);
   for (const [index, facts] of nodes.entries()) {

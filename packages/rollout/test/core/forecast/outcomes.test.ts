@@ -17,6 +17,7 @@ import {
   minutesAgo,
   now,
   progressWith,
+  plainRollout,
   readyPod,
 } from '../start-builders.js';
 
@@ -40,6 +41,8 @@ function expectOutcomes({ policy = {}, simulatedGates, outcomes, ...pool }: Row)
     nodeBlocker: () => undefined,
   };
   const input = {
+    ...plainRollout,
+    gates: [],
     maxUnavailable: 1,
     rules: resolveRules(policy),
     simulatedGates: { ...openGates, ...simulatedGates },

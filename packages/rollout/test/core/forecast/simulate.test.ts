@@ -3,11 +3,13 @@ import { describe, expect, it } from '@jest/globals';
 import { planRollout } from '../../../src/drivers/machines/forecast.js';
 import type { PoolPolicy, PoolSnapshot, RolloutForecast } from '../../../src/index.js';
 import { resolveRules } from '../../../src/policy/rules.js';
+import { poolKinds } from '../../../src/core/kinds.js';
 import { nodeInState } from '../../../src/core/node.js';
 import { simulate as simulateNodes } from '../../../src/core/forecast/simulate.js';
 import { selected } from '../../support/builders.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
+import { plainRollout } from '../start-builders.js';
 
 const now = '2026-11-30T12:00:00Z';
 const pool = poolBeforeUpdate({ nodes: 6, zones: 2 });
@@ -69,10 +71,12 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
       simulateNodes(
         'simulate',
         {
+          ...plainRollout,
           ...snapshot,
           nodes: snapshot.nodes.map((node) => nodeInState(node, 'waiting')),
           rules: resolveRules(policy),
-          podHoldScope: 'marked',
+          kind: poolKinds.machines,
+          gates: [],
           maxUnavailable: 2,
           simulatedGates,
         },

@@ -4,7 +4,6 @@ import { decodeNode } from '@gardener-inplace/node-state';
 import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { nameOf } from '../../../src/objects/helpers.js';
 import type { PoolPolicy } from '../../../src/policy/policy.js';
-import { resolveRules } from '../../../src/policy/rules.js';
 import { nodeInState } from '../../../src/core/node.js';
 import { healthyPod, recoveredBudget } from '../../../src/core/forecast/assumptions.js';
 import { type BudgetModel, modelBudgets } from '../../../src/core/forecast/budgets.js';
@@ -33,8 +32,7 @@ export class SimulatedCluster {
     this.budgets = modelBudgets({
       ...start,
       nodes: start.nodes.map((node) => nodeInState(node, 'waiting')),
-      rules: resolveRules(policy),
-      maxUnavailable: 0,
+      pods: start.pods,
     });
     this.world = rehearse(start);
   }

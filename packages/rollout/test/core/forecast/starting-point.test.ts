@@ -5,6 +5,7 @@ import { nodeInState } from '../../../src/core/node.js';
 import { noProgress } from '../../../src/core/record/progress.js';
 import { resolveRules } from '../../../src/policy/rules.js';
 import { candidate, node, since } from '../../support/builders.js';
+import { plainRollout } from '../start-builders.js';
 
 const now = '2026-12-01T12:05:00Z';
 const simulatedGates = {
@@ -24,11 +25,12 @@ describe('after a node was lost during its update', () => {
   ])('$rule', ({ waiting, restarts }) => {
     const track = { name: 'a', uid: 'earlier', startedAt: since, state: 'updating' } as const;
     const input = {
+      ...plainRollout,
       nodes: waiting.map((name) => nodeInState(node(name, { labels: candidate }), 'waiting')),
       progress: { ...noProgress, tracked: [track] },
       rules: resolveRules({}),
       maxUnavailable: 2,
-      missingCount: waiting.includes('a') ? 0 : 1,
+      gates: [],
       simulatedGates,
     };
 

@@ -18,7 +18,7 @@ import { formatRefusal } from '../../../src/node/history.js';
 import { nameOf } from '../../../src/objects/helpers.js';
 import { type PoolPolicy, resolvePolicy } from '../../../src/policy/policy.js';
 import { budget, candidate, node, ownedBy, pod } from '../../support/builders.js';
-import { minutesAgo, now } from '../start-builders.js';
+import { minutesAgo, now, specWith } from '../start-builders.js';
 
 interface Pool {
   readonly nodes?: readonly Node[];
@@ -371,7 +371,7 @@ describe('a node that goes last, in a pool whose hosts ask every five minutes', 
   ])('$rule', ({ askedAt, waits }) => {
     const nodes = [waiting('a', { [marks.waitingSince]: askedAt }), node('b')];
     const base = rolloutOf({ nodes, budgets: [impossible] });
-    const rollout = { ...base, driver: { ...base.driver, hostCheckInterval: 300_000 } };
+    const rollout = { ...base, driver: { ...base.driver, spec: specWith() } };
     expect(otherHostsBlocker(rollout, nodeA(rollout)) !== undefined).toBe(waits);
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Pod } from '@gardener-inplace/api';
 import { decideStarts } from '../../../src/core/gates/starts.js';
+import { poolKinds } from '../../../src/core/kinds.js';
 import type { ClosedNode } from '../../../src/core/record/progress.js';
 import { pod } from '../../support/builders.js';
 import { member, minutesAgo, now, poolContext, type PoolTraits } from '../start-builders.js';
@@ -78,7 +79,12 @@ describe('a node with a marked job, under a podHoldTimeout', () => {
       progress: hasTurn({ stuckSince: minutesAgo(60) }),
       closed: [turn],
     },
-    { rule: 'is opened when the caller stops', freeSlots: 0, isStopped: true, progress: hasTurn() },
+    {
+      rule: 'is opened when the caller stops',
+      freeSlots: 0,
+      awaitsUser: true,
+      progress: hasTurn(),
+    },
     {
       rule: 'is opened when a failed node has the last slot',
       nodes: [a, member('b', 'failed')],
@@ -87,7 +93,13 @@ describe('a node with a marked job, under a podHoldTimeout', () => {
     },
     {
       rule: 'gets a new timeout if its taint was never set',
-      restartsHoldOfOpenNodes: true,
+      kind: poolKinds.nodes,
+      progress: hasTurn(),
+      closed: closedNow,
+    },
+    {
+      rule: 'gets one from a conductor only after a gap',
+      isAfterGap: true,
       progress: hasTurn(),
       closed: closedNow,
     },
@@ -104,7 +116,8 @@ describe('a node with a marked job, under a podHoldTimeout', () => {
     },
   ])('$rule', ({ start = [], closed, ...pool }) => {
     const policy = { podHoldTimeout: '1h', ...pool.policy };
-    const starts = decideStarts(poolContext({ nodes: [a], pods: [job('a')], ...pool, policy }));
+    const defaults = { kind: poolKinds.conductor, nodes: [a], pods: [job('a')] };
+    const starts = decideStarts(poolContext({ ...defaults, ...pool, policy }));
     expect({ start: starts.start, closed: starts.progress?.closed }).toEqual({ start, closed });
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Pod } from '@gardener-inplace/api';
 import { decideStarts } from '../../../src/core/gates/starts.js';
+import { poolKinds } from '../../../src/core/kinds.js';
 import { pod } from '../../support/builders.js';
 import { member, minutesAgo, now, poolContext, type PoolTraits } from '../start-builders.js';
 
@@ -33,7 +34,9 @@ interface Row extends PoolTraits {
 }
 
 function outcomeOf(pool: PoolTraits) {
-  const { start, progress, overdueHold } = decideStarts(poolContext({ nodes: [a, b], ...pool }));
+  // The nodes have no taint. Under a conductor, that does not restart their waits.
+  const context = poolContext({ kind: poolKinds.conductor, nodes: [a, b], ...pool });
+  const { start, progress, overdueHold } = decideStarts(context);
   const closed = progress?.closed?.map(({ name }) => name) ?? [];
   return { start, closed, named: overdueHold?.cause.match(/pod shop\/(\S+)/)?.[1] };
 }

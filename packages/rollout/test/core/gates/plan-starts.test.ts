@@ -3,6 +3,7 @@ import { marks, resources } from '@gardener-inplace/api';
 import { createPoolDisruptions, createRollout } from '../../../src/core/create.js';
 import { dropConflictingDecisions, requeueDelay } from '../../../src/core/finish-plan.js';
 import { computeLimitUse } from '../../../src/core/gates/limit.js';
+import { type PoolKind, poolKinds } from '../../../src/core/kinds.js';
 import type { RolloutNode } from '../../../src/core/node.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
 import type { ClusterFacts, Driver, NodeGroup, RolloutPool } from '../../../src/core/types.js';
@@ -20,6 +21,7 @@ interface Situation {
   readonly policy?: PoolPolicy;
   readonly progress?: Partial<RolloutProgress>;
   readonly cluster?: Partial<ClusterFacts>;
+  readonly kind?: PoolKind;
   readonly driver?: Partial<Driver>;
 }
 
@@ -36,6 +38,7 @@ function rolloutIn(situation: Situation) {
   const progress = situation.progress && progressWith(situation.progress);
   const cluster = { nodes: nodes.map((each) => each.node), pods: [], ...situation.cluster };
   const pool: RolloutPool = {
+    kind: situation.kind ?? poolKinds.nodes,
     nodes,
     size: nodes.length,
     isAuto: true,
@@ -53,6 +56,7 @@ function rolloutIn(situation: Situation) {
     disruptions: createPoolDisruptions(pool, policy, undefined),
     followTargets: () => ({ progress }),
     classifyRemoval: () => undefined,
+    staging: undefined,
     lostNodeDeadline: () => Infinity,
     ...situation.driver,
   };
@@ -183,7 +187,7 @@ describe('a progress', () => {
     { rule: 'is not stored while no node is tracked', isStored: false },
     { rule: 'is stored once a node starts', maxUnavailable: 1, isStored: true },
     { rule: 'is stored if the policy needs a history', policy: { canary: 1 }, isStored: true },
-    { rule: 'is stored if the driver records all', driver: { recordsAll: true }, isStored: true },
+    { rule: 'is stored by a conductor', kind: poolKinds.conductor, isStored: true },
   ])('$rule', ({ isStored, ...situation }) => {
     const { progress } = rolloutIn({ maxUnavailable: 0, ...situation }).starts();
     expect(progress !== undefined).toBe(isStored);

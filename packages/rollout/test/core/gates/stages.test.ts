@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { marks, type Node } from '@gardener-inplace/api';
 import { nextNodes } from '../../../src/core/gates/next-nodes.js';
 import { decideStarts } from '../../../src/core/gates/starts.js';
+import { poolKinds } from '../../../src/core/kinds.js';
 import type { RolloutNode } from '../../../src/core/node.js';
 import { observe } from '../../../src/core/observation.js';
 import type { Track } from '../../../src/core/record/track.js';
@@ -196,7 +197,11 @@ describe('a workload trial', () => {
   it.each<Row>([
     { rule: 'drains one node that runs the workload, in spite of the stop', start: ['b'] },
     { rule: 'needs a free slot', freeSlots: 0, start: [] },
-    { rule: 'needs a driver that can give the node back', canGiveBack: false, start: [] },
+    {
+      rule: 'needs a driver that can give the node back',
+      kind: poolKinds.selectingConductor,
+      start: [],
+    },
     { rule: 'passes over a blocked node', isBlocked: isNode('b'), start: ['c'] },
     {
       rule: 'waits for the window',
@@ -214,7 +219,7 @@ describe('a workload trial', () => {
       nodes: [updated, waiting('a'), waiting('b'), waiting('c')],
       pods: [readyPod('b'), readyPod('c')],
       freeSlots: 2,
-      canGiveBack: true,
+      kind: poolKinds.nodes,
       ...pool,
     });
     const observation = Object.assign(observe(context), { updated: [updated], stops: [stop] });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { decideStarts } from '../../../src/core/gates/starts.js';
+import { poolKinds } from '../../../src/core/kinds.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
 import { since } from '../../support/builders.js';
 import {
@@ -225,7 +226,7 @@ describe('between rounds, a recurring pool', () => {
     },
   ])('$rule', ({ kept, ...pool }) => {
     const starts = decide({
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       nodes: [updated],
       memory: { lastEndedAt },
       ...pool,

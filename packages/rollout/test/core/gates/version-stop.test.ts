@@ -8,7 +8,8 @@ import {
   stopChangeTimes,
   versionStop,
 } from '../../../src/core/gates/version-stop.js';
-import { crashingPod, member, minutesAgo, now, startingPod } from '../start-builders.js';
+import { poolKinds } from '../../../src/core/kinds.js';
+import { crashingPod, member, minutesAgo, now, startingPod, specWith } from '../start-builders.js';
 import { stoppedPool, type StopTraits } from './stop-builders.js';
 
 const week = 7 * 24 * 60;
@@ -48,21 +49,21 @@ describe('during a stop, the update of z', () => {
     {
       rule: 'is a fix in a recurring pool if z has the failed version',
       nodes: onlyZ,
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       affected: ['z'],
       isFix: true,
     },
     {
       rule: 'is a fix after a week if no host with that version is left',
       nodes: onlyZ,
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       stop: { seenAt: minutesAgo(week) },
       isFix: true,
     },
     {
       rule: 'is no fix within a week of the last update',
       nodes: onlyZ,
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       stop: { seenAt: minutesAgo(week) },
       progress: { lastEndedAt: minutesAgo(week - 1) },
       isFix: false,
@@ -70,14 +71,14 @@ describe('during a stop, the update of z', () => {
     {
       rule: 'is no fix after a week if the pool names its version',
       nodes: onlyZ,
-      isRecurring: true,
-      configuredVersion: '1',
+      kind: poolKinds.inPlacePool,
+      spec: specWith({ version: '1' }),
       stop: { seenAt: minutesAgo(week) },
       isFix: false,
     },
     {
       rule: 'is a fix despite an unhealthy node if a later version would let the stop lapse',
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       stop: goneForAWeek,
       affected: ['a', 'z'],
       unhealthy: 'a',
@@ -144,7 +145,7 @@ describe('the blocker of a stop', () => {
     {
       rule: 'says that a conductor without an updated node cannot notice a fix',
       nodes: onlyZ,
-      isTargetKnown: false,
+      kind: poolKinds.conductor,
       says: 'roll learns of a fixed version only from',
     },
   ])('$rule', ({ says, ...traits }) => {

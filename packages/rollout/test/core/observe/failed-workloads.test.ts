@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { poolKinds } from '../../../src/core/kinds.js';
 import { followAffectedNodes } from '../../../src/core/observe/affected-nodes.js';
 import {
   carryWorkloadsToNewRollout,
@@ -110,14 +111,14 @@ describe('a workload', () => {
     {
       rule: 'does not on a host of a recurring pool that lacks the version',
       before: healthyStop,
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       pods: [readyPod('b')],
       state: 'stop',
     },
     {
       rule: 'does on any such host once the version has been replaced',
       before: { ...healthyStop, hasNewTarget: true },
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       pods: [readyPod('b')],
       state: 'none',
     },
@@ -234,22 +235,29 @@ describe('a failed version', () => {
     { rule: 'stays left with another kernel', kernel: 'k2', wasLeft: true, isLeft: true },
     { rule: 'comes back with its kernel', kernel: 'k1', wasLeft: true },
   ])('$rule', ({ kernel, wasAffected = true, wasLeft, isLeft }) => {
-    const context = poolContext({ nodes: [updatedNode('a', 10, kernel)], isRecurring: true });
+    const context = poolContext({
+      nodes: [updatedNode('a', 10, kernel)],
+      kind: poolKinds.inPlacePool,
+    });
     const before = stop({ accused: { ...versions('v2'), isLeft: wasLeft } });
     expect(followFailedVersions(context, before, [], () => wasAffected).isLeft).toBe(isLeft);
   });
 
   it.each([
-    { rule: 'is on every node that is done', isRecurring: false, names: ['a', 'b', 'c'] },
-    { rule: 'is not on the hosts of earlier rounds', isRecurring: true, names: ['a', 'b'] },
-  ])('$rule', ({ isRecurring, names }) => {
+    { rule: 'is on every node that is done', kind: poolKinds.nodes, names: ['a', 'b', 'c'] },
+    {
+      rule: 'is not on the hosts of earlier rounds',
+      kind: poolKinds.inPlacePool,
+      names: ['a', 'b'],
+    },
+  ])('$rule', ({ kind, names }) => {
     const earlier = [updatedNode('b', 60), updatedNode('c', 61)].map((node) => ({
       ...node,
       isOfThisRollout: false,
     }));
     const nodes = [updatedNode('a', 60), ...earlier, member('z', 'waiting')];
-    expect(
-      followAffectedNodes(poolContext({ nodes, isRecurring }), progressWith(), [stop()]),
-    ).toEqual(names.map(shortHash).sort());
+    expect(followAffectedNodes(poolContext({ nodes, kind }), progressWith(), [stop()])).toEqual(
+      names.map(shortHash).sort(),
+    );
   });
 });

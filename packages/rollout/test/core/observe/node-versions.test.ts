@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { poolKinds } from '../../../src/core/kinds.js';
 import type { RolloutNode, UpdateState } from '../../../src/core/node.js';
 import { createKnownVersions } from '../../../src/core/observe/known-versions.js';
 import { withUpdateState } from '../../../src/core/observe/nodes.js';
@@ -11,6 +12,7 @@ import {
   poolContext,
   type PoolTraits,
   progressWith,
+  specWith,
 } from '../start-builders.js';
 
 describe('the state of a node', () => {
@@ -136,32 +138,32 @@ describe('the version on a node', () => {
     {
       rule: 'is new after our update in a recurring pool',
       subject: member('n', 'done'),
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       is: ['new'],
     },
     {
       rule: 'is old if its host may not have asked for the update yet',
       subject: upToDate('6.1'),
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       is: ['old'],
     },
     {
       rule: 'is unknown for such a host if the pool names a version',
       subject: upToDate('6.1'),
-      isRecurring: true,
-      configuredVersion: 'v2',
+      kind: poolKinds.inPlacePool,
+      spec: specWith({ version: 'v2' }),
       is: [],
     },
     {
       rule: 'is unknown for such a host if it may have joined with the version',
       subject: upToDate('6.1', 10),
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       is: [],
     },
     {
       rule: 'may be new if such a host has the kernel of the updated nodes',
       subject: upToDate('6.2'),
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       is: ['perhaps new'],
     },
   ])('$rule', ({ subject, is, progress = {}, ...pool }) => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { poolKinds } from '../../../src/core/kinds.js';
 import type { RolloutNode } from '../../../src/core/node.js';
 import { observe } from '../../../src/core/observation.js';
 import { findCurrentFaults } from '../../../src/core/observe/current-faults.js';
@@ -345,7 +346,7 @@ describe('a past fault', () => {
     {
       rule: 'outlasts the new target of a recurring pool, but needs no new canary',
       isNewRollout: true,
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       progress,
       expected: [answered],
     },
@@ -353,7 +354,7 @@ describe('a past fault', () => {
       rule: 'still needs a new canary in the next round of such a pool',
       isNewRollout: true,
       isNewRound: true,
-      isRecurring: true,
+      kind: poolKinds.inPlacePool,
       progress,
       expected: [fault],
     },

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { poolKinds } from '../../../src/core/kinds.js';
 import type { RolloutNode } from '../../../src/core/node.js';
 import {
   canariesUnproven,
@@ -130,7 +131,7 @@ describe('the canaries', () => {
 });
 
 describe('a soak that has passed', () => {
-  const canaryLeft = { nodes: [waiting], isTargetKnown: true };
+  const canaryLeft = { nodes: [waiting], kind: poolKinds.nodes };
   const track = { name: 'a', uid: 'a', startedAt: minutesAgo(60) };
   const lost = { soakedAt: undefined };
 
@@ -139,7 +140,7 @@ describe('a soak that has passed', () => {
     {
       rule: 'ends with its canary if new targets are not reported',
       ...canaryLeft,
-      isTargetKnown: false,
+      kind: poolKinds.conductor,
       progress: soaked,
       expected: lost,
     },

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { poolKinds } from '../../../src/core/kinds.js';
 import { templateKey } from '../../../src/core/observe/workload-names.js';
 import { trialRunning } from '../../../src/core/proof/blockers.js';
 import { followTrial } from '../../../src/core/proof/follow-trial.js';
@@ -80,7 +81,11 @@ describe('the drain of a waiting node', () => {
 
   it.each<Row>([
     { rule: 'tries a workload that blocks the version', tries: true },
-    { rule: 'tries no workload if it cannot be canceled', canGiveBack: false, tries: false },
+    {
+      rule: 'tries no workload if it cannot be canceled',
+      kind: poolKinds.selectingConductor,
+      tries: false,
+    },
     {
       rule: 'tries no workload during an update',
       nodes: [canary, member('b', 'updating'), waiting],
@@ -122,7 +127,7 @@ describe('the drain of a waiting node', () => {
     },
     { rule: 'tries no release after the soak', ...crashingRelease, progress: soaked, tries: false },
   ])('$rule', ({ rule: _, tries, ...situation }) => {
-    const stopped = { canGiveBack: true, pods: replicas, observed: { stops: [stop] } };
+    const stopped = { kind: poolKinds.nodes, pods: replicas, observed: { stops: [stop] } };
     const facts = proofFacts({ ...stopped, ...situation });
     expect(createWorkloadTrialTest(facts.context, facts.progress, facts)?.('z') ?? false).toBe(
       tries,

@@ -1,5 +1,6 @@
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
+import { poolKinds } from '../../../src/core/kinds.js';
 import { planCandidates } from '../../../src/core/steps/candidates.js';
 import { planSoftTaints } from '../../../src/core/steps/soft-taints.js';
 import { selected } from '../../support/builders.js';
@@ -55,10 +56,14 @@ describe('an outdated node', () => {
   });
 
   it.each([
-    { rule: 'notes since when it waits in a recurring pool', isRecurring: true, expected: now },
-    { rule: 'does not in another pool', isRecurring: false, expected: undefined },
-  ])('$rule', ({ isRecurring, expected }) => {
-    const [decision] = planCandidates(pool({ member: idle, driver: { isRecurring } }));
+    {
+      rule: 'notes since when it waits in a recurring pool',
+      kind: poolKinds.inPlacePool,
+      expected: now,
+    },
+    { rule: 'does not in another pool', kind: poolKinds.nodes, expected: undefined },
+  ])('$rule', ({ kind, expected }) => {
+    const [decision] = planCandidates(pool({ member: idle, kind }));
     expect(patchOf(decision?.writes)?.metadata?.annotations?.[marks.waitingSince]).toBe(expected);
   });
 });
@@ -126,25 +131,25 @@ describe('an up-to-date node', () => {
 
   const waiting = (readySince: string) =>
     upToDate({ annotations: { [marks.waitingSince]: secondsAgo(60) }, readySince });
-  const driver = { isRecurring: true };
+  const kind = poolKinds.inPlacePool;
 
   it.each([
     {
       rule: 'is reported as rebooted if it was down while it waited',
       member: waiting(secondsAgo(59)),
-      driver,
+      kind,
       why: 'it has been down meanwhile',
     },
     {
       rule: 'is not if it has been ready since then',
       member: waiting(secondsAgo(60)),
-      driver,
+      kind,
       why: 'a request was withdrawn',
     },
     {
       rule: 'is not if the times are unknown',
       member: upToDate(),
-      driver,
+      kind,
       why: 'a request was withdrawn',
     },
     {

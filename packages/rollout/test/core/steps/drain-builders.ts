@@ -1,6 +1,7 @@
 // Builds a rollout with one draining node. All times are minutes since the start of its drain.
 import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import type { DrainNote } from '@gardener-inplace/node-state/internal';
+import { poolKinds } from '../../../src/core/kinds.js';
 import { nodeInState, type RolloutNode } from '../../../src/core/node.js';
 import type { DrainOrders } from '../../../src/core/outcome.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
@@ -122,6 +123,7 @@ export function draining(facts: DrainFacts): { rollout: RolloutContext; member: 
   const policy = resolvePolicy(facts.policy ?? {});
   const nodes = facts.isOnlyNode ? [member.node] : [member.node, { metadata: { name: 'node-2' } }];
   const rollout = {
+    kind: poolKinds.nodes,
     now: at(now),
     policy,
     rules: () => resolveRules(policy),

@@ -1,6 +1,7 @@
 // What a node does before its drain: it stages the update, and is closed until its jobs finish.
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
+import { poolKinds } from '../../../src/core/kinds.js';
 import { planClosings, planOpenings } from '../../../src/core/steps/closing.js';
 import { planStaging } from '../../../src/core/steps/staging.js';
 import {
@@ -24,7 +25,7 @@ describe('a request to stage', () => {
   const asked = (ageSeconds: number) => ({ annotations: { ...report, ...request(ageSeconds) } });
   const waiting = { annotations: report };
   const starts = { toStage: ['a'] };
-  const recurring = { isRecurring: true };
+  const recurring = poolKinds.inPlacePool;
   const made = '{"owner":"us","checksum":"c","since":"2026-12-01T12:10:00Z"}';
   const withdrawn = '{"owner":"us","checksum":"withdrawn","since":"2026-12-01T12:10:00Z"}';
 
@@ -68,10 +69,10 @@ describe('a request to stage', () => {
     {
       rule: 'is withdrawn in a recurring pool after a minute without an answer',
       member: asked(60),
-      driver: recurring,
+      kind: recurring,
       written: withdrawn,
     },
-    { rule: 'is not withdrawn earlier', member: asked(59), driver: recurring, written: undefined },
+    { rule: 'is not withdrawn earlier', member: asked(59), kind: recurring, written: undefined },
     { rule: 'is not withdrawn in another pool', member: asked(60), written: undefined },
   ])('$rule', ({ written, ...traits }) => {
     const [decision] = planStaging(pool(traits));

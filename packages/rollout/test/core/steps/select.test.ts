@@ -1,5 +1,6 @@
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
+import { poolKinds } from '../../../src/core/kinds.js';
 import type { UnreleasedSlot } from '../../../src/core/outcome.js';
 import { selectNodes } from '../../../src/core/steps/select.js';
 import type { ControlPlaneNode } from '../../../src/core/types.js';
@@ -457,7 +458,6 @@ describe('the slot of a node outside the pool', () => {
     nodes: [],
     cluster: { nodes: [member({ annotations }).node] },
   });
-  const inPlacePool = { isRecurring: true };
   const ours = slot({ target: 'pool:ours:1' });
   const theirs = slot({ target: 'pool:theirs:1' });
 
@@ -471,35 +471,35 @@ describe('the slot of a node outside the pool', () => {
     { rule: 'stays while the node has a claim', context: outside(claimFor('v3')), outcome: 'kept' },
     {
       rule: 'is closed by its own InPlacePool',
-      driver: inPlacePool,
+      kind: poolKinds.inPlacePool,
       slot: ours,
       context: outside(),
       outcome: 'closed',
     },
     {
       rule: "stays while the node has that pool's claim",
-      driver: inPlacePool,
+      kind: poolKinds.inPlacePool,
       slot: ours,
       context: outside(claimFor(ours.target)),
       outcome: 'kept',
     },
     {
       rule: 'is dropped if another InPlacePool has claimed the node',
-      driver: inPlacePool,
+      kind: poolKinds.inPlacePool,
       slot: ours,
       context: outside(claimFor(theirs.target)),
       outcome: 'no slot',
     },
     {
       rule: "stays while it is for another pool's current claim",
-      driver: inPlacePool,
+      kind: poolKinds.inPlacePool,
       slot: theirs,
       context: outside(claimFor(theirs.target)),
       outcome: 'kept',
     },
     {
       rule: 'is left to that pool to close',
-      driver: inPlacePool,
+      kind: poolKinds.inPlacePool,
       slot: theirs,
       context: outside(),
       outcome: 'no slot',

@@ -2,6 +2,7 @@
 // each case states what the gates have decided.
 import { marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
+import { type PoolKind, poolKinds } from '../../../src/core/kinds.js';
 import { nodeInState, type RolloutNode } from '../../../src/core/node.js';
 import type { Starts } from '../../../src/core/outcome.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
@@ -75,6 +76,7 @@ export interface PoolTraits {
   readonly slot?: Slot | undefined;
   readonly pods?: readonly Pod[];
   readonly policy?: PoolPolicy;
+  readonly kind?: PoolKind;
   readonly driver?: Partial<UpdateDriver>;
   readonly starts?: Partial<Starts>;
   /** Anything else, including other nodes in place of `member`. */
@@ -100,6 +102,7 @@ export function pool(traits: PoolTraits = {}): UpdateContext {
     ...traits.starts,
   };
   const context: Partial<UpdateContext> = {
+    kind: traits.kind ?? poolKinds.nodes,
     nodes: [only],
     cluster: { nodes: [only.node] },
     record: { templateHash: 'v2', selected },

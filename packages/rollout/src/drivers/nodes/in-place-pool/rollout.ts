@@ -4,6 +4,7 @@ import { readDuration } from '@gardener-inplace/api/helpers';
 import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/internal';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { parseTarget, poolId } from '@gardener-inplace/node-state/internal';
+import { poolKinds } from '../../../core/kinds.js';
 import type { Driver, Targets } from '../../../core/types.js';
 import type { Blocker } from '../../../objects/blocker.js';
 import { nameOf } from '../../../objects/helpers.js';
@@ -79,7 +80,7 @@ function buildOptions(context: PoolContext): NodesOptions {
 function buildOverlay(context: PoolContext): Overlay {
   const { pool, name, otherPools, allNodes, foreignNodes } = context;
   return {
-    pool: { id: poolId(name), isPaused: pool.spec.paused === true },
+    pool: { kind: poolKinds.inPlacePool, id: poolId(name), isPaused: pool.spec.paused === true },
     driver: buildDriver(context),
     decodeForPool: (node) => decodeForPool(name, foreignNodes, node),
     completeNodeFacts: (member) => completeNodeFacts(context, member),
@@ -99,11 +100,12 @@ function buildDriver(context: PoolContext): Overlay['driver'] {
   return {
     unreadable: whyUnreadable(context),
     staging: { checksum: context.revision },
-    isRecurring: true,
-    hostCheckInterval: readDuration(interval ?? '') ?? defaultInterval,
-    configuredVersion: [target, kubernetesVersion].filter(Boolean).join(' ') || undefined,
-    hasConfiguredTarget: Boolean(target),
-    hasConfiguredKubernetesVersion: Boolean(kubernetesVersion),
+    spec: {
+      hostCheckInterval: readDuration(interval ?? '') ?? defaultInterval,
+      version: [target, kubernetesVersion].filter(Boolean).join(' ') || undefined,
+      hasTarget: Boolean(target),
+      hasKubernetesVersion: Boolean(kubernetesVersion),
+    },
     followTargets: () => followTargets(context),
     // Nothing has to be stored, because the host's report says what the node has reached.
     hasStored: () => true,
