@@ -25,6 +25,7 @@ import { followProof } from './proof/canaries.js';
 import { deriveProofRoles, type ProofFacts } from './proof/state.js';
 import type { RolloutProgress } from './record/progress.js';
 import { packTracks } from './record/track.js';
+import { packUnhealthyNodes } from './record/unhealthy.js';
 import type { StartContext } from './types.js';
 
 /**
@@ -99,11 +100,11 @@ export function observe(input: StartContext): Observation {
 function healthToStore(
   context: StartContext,
   before: RolloutProgress,
-  { ill, harms, failedWorkloads, stops }: Health,
+  { unhealthyNodes, harms, failedWorkloads, stops }: Health,
 ): Pick<RolloutProgress, 'ill' | 'harms' | 'failedWorkloads' | 'exposed'> {
   const failingNow = failedWorkloads.filter(({ failingSince }) => failingSince);
   return {
-    ill,
+    ill: packUnhealthyNodes(unhealthyNodes),
     harms,
     failedWorkloads: failedWorkloads.length > 0 ? failedWorkloads : undefined,
     exposed: followAffectedNodes(context, before, [...stops, ...failingNow]),

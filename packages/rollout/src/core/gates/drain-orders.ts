@@ -12,7 +12,7 @@ export function decideDrainOrders(observation: Observation): DrainOrders {
   const cancelReason = blockerFor('drain', observation)?.cause;
   const suspectedFailure = blockerFor('update', observation);
 
-  const hasUnhealthyNode = observation.ill !== undefined;
+  const hasUnhealthyNode = observation.unhealthyNodes.length > 0;
   const hasProblem =
     cancelReason !== undefined || suspectedFailure !== undefined || hasUnhealthyNode;
   const fixes = hasProblem ? listRunningFixes(observation) : [];

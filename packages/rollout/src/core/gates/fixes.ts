@@ -3,7 +3,6 @@
 //
 // In a recurring pool, hosts ask for updates again and again, and each update may bring a later
 // version. A node is affected if it has the version on which a workload failed, or a later one.
-import { own } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
@@ -21,8 +20,8 @@ export function takesFix(observation: Observation, member: RolloutNode): boolean
   if (mayBringLaterVersion(observation, member)) return true;
 
   // An unhealthy node has nothing to lose, so any update of it is a fix. Healthy nodes wait.
-  const { ill: unhealthyNodes, stops } = observation;
-  if (unhealthyNodes !== undefined) return own(unhealthyNodes, member.name) !== undefined;
+  const { unhealthyNodes, stops } = observation;
+  if (unhealthyNodes.length > 0) return unhealthyNodes.includes(member.name);
 
   // If a stop has outlasted the unhealthy nodes, one canary may try another version.
   if (stops.length === 0) return false;
@@ -105,7 +104,7 @@ export function otherHostAllowedAt({ context, progress, stops }: Observation): n
 /** Returns how many nodes may take a fix at the same time, or infinity for no limit. */
 export function maximumParallelFixes(observation: Observation): number {
   // Only unhealthy nodes may take a fix together, because they have nothing to lose.
-  const hasUnhealthyNode = observation.ill !== undefined;
+  const hasUnhealthyNode = observation.unhealthyNodes.length > 0;
   const isFixForHealthyNode = observation.stops.length > 0 && !hasUnhealthyNode;
   return isFixForHealthyNode || awaitsOnlyLaterVersion(observation) ? 1 : Infinity;
 }
@@ -119,7 +118,7 @@ export function cannotNoticeFix(observation: Observation, workload: FailedWorklo
   const { kind, realPool } = observation.context;
   if (kind.isTargetKnown || workload.hasNewTarget === true) return false;
 
-  const hasUnhealthyNode = observation.ill !== undefined;
+  const hasUnhealthyNode = observation.unhealthyNodes.length > 0;
   const members = realPool?.members ?? [];
   return !hasUnhealthyNode && !members.some(({ isOfThisRollout }) => isOfThisRollout === true);
 }

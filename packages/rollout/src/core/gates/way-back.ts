@@ -10,7 +10,6 @@ import { sortByNamespaceAndName } from '../../objects/read.js';
 import { hasWayBackCordon, mayBeCanceled, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createAffectedNodeTest } from '../observe/affected-nodes.js';
-import { wasUnhealthy } from '../observe/nodes.js';
 import { diagnosePod, hasProblem, showsFailure } from '../observe/pod-problems.js';
 import { belongsToNode, crashedWithin, isActive, longestBackoff } from '../observe/pods.js';
 import { isPodOf, workloadTitle } from '../observe/workload-names.js';
@@ -55,7 +54,7 @@ function listSuspectNodes(observation: Observation): readonly RolloutNode[] {
   const isAffected = createAffectedNodeTest(observation.progress);
   return membersOf(observation).filter((member) => {
     const { name, state } = member;
-    if (isAffected(name) || wasUnhealthy(observation, name)) return true;
+    if (isAffected(name) || observation.unhealthyNodes.includes(name)) return true;
     if (state === 'waiting') return false;
     if (state === 'updating') return !willBeGivenBack(member);
     return !observation.workloadHealth.isOld(name);

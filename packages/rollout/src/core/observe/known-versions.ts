@@ -15,11 +15,11 @@ import { day, parseTime } from '../../objects/time.js';
 import { awaitsVersion, kernelOf, type RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress } from '../record/progress.js';
 import type { Track } from '../record/track.js';
+import { wasUnhealthy } from '../record/unhealthy.js';
 import type { StartContext } from '../types.js';
 import { createAffectedNodeTest } from './affected-nodes.js';
 import { activeStops } from './failed-workloads.js';
 import { doHostsChooseVersion } from './later-versions.js';
-import { wasUnhealthy } from './nodes.js';
 import type { KnownVersions } from './workload-peers.js';
 
 /** The clues to the versions in a pool. Functions without arguments compute their result once. */

@@ -7,10 +7,9 @@ import { lastUpdateTimes } from '../../node/history.js';
 import { loadBalancerDelayEnd } from '../../node/load-balancers.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { findStartupTaint, isHealthyNode } from '../../node/taints.js';
-import { isReady, own } from '../../objects/helpers.js';
+import { isReady } from '../../objects/helpers.js';
 import { farFuture, minute, timestamp } from '../../objects/time.js';
 import type { NodeFacts, RolloutNode, UpdateState } from '../node.js';
-import type { PoolMemory } from '../record/progress.js';
 import type { Removal, RolloutPool } from '../types.js';
 
 type PoolWithRecord = Pick<RolloutPool, 'record'>;
@@ -114,11 +113,6 @@ export function needsSlot(pool: RolloutPool, member: RolloutNode): boolean {
 
 export function isTracked({ record }: PoolWithRecord, { name }: NodeFacts): boolean {
   return record?.progress?.tracked?.some((track) => track.name === name) === true;
-}
-
-/** Whether the record lists the node as unhealthy. */
-export function wasUnhealthy(memory: Pick<PoolMemory, 'ill'> | undefined, name: string): boolean {
-  return own(memory?.ill, name) !== undefined;
 }
 
 /** Whether the node is compared with a baseline after its uncordon. */

@@ -6,6 +6,7 @@ import { formatTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
+import { wasUnhealthy } from '../record/unhealthy.js';
 import type { StartContext } from '../types.js';
 import { createAffectedNodeTest } from './affected-nodes.js';
 import { findCurrentFaults } from './current-faults.js';
@@ -13,7 +14,6 @@ import { activeStops, followFailedWorkloads } from './failed-workloads.js';
 import { isLateOutage } from './follow-node.js';
 import { wasRecentlyUpdated } from './known-versions.js';
 import { findProblemsOn, type JudgedPool } from './node-findings.js';
-import { wasUnhealthy } from './nodes.js';
 import { followPastFaults } from './past-faults.js';
 import type { Tracking } from './tracks.js';
 import type { Finding } from './workload-health.js';
@@ -23,8 +23,8 @@ export interface Health {
   /** The recently updated nodes that are back in service. */
   readonly updated: readonly RolloutNode[];
   readonly findings: readonly Finding[];
-  /** Its keys are the names of the unhealthy nodes. */
-  readonly ill: RolloutProgress['ill'];
+  /** The names of up to `maximumUnhealthy` nodes, sorted. */
+  readonly unhealthyNodes: readonly string[];
   readonly failedWorkloads: readonly FailedWorkload[];
   /** The active stops: those of `failedWorkloads` that block the version. */
   readonly stops: readonly FailedWorkload[];
@@ -91,7 +91,7 @@ export function observeHealth(
     findings,
     failedWorkloads,
     stops,
-    ill: unhealthyNodesToStore(unhealthy),
+    unhealthyNodes: unhealthy.slice(0, maximumUnhealthy),
   };
 }
 
@@ -186,12 +186,6 @@ function listUnhealthyNodes(
     .filter((name) => judged.some((member) => member.name === name));
 
   return [...new Set([...byFinding, ...byStop])].sort();
-}
-
-/** The record stores the names as the keys of a map, whose values have no meaning. */
-function unhealthyNodesToStore(names: readonly string[]): RolloutProgress['ill'] {
-  if (names.length === 0) return undefined;
-  return Object.fromEntries(names.slice(0, maximumUnhealthy).map((name) => [name, '']));
 }
 
 /** Reports the finding. A workload that blocks the version has a blocker of its own. */

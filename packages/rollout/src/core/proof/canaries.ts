@@ -8,12 +8,12 @@
 import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { automaticNodes, awaitsVersion, hasManualSelection, isWaitingUnstarted } from '../node.js';
 import { isNodeDown } from '../observe/known-versions.js';
-import { wasUnhealthy } from '../observe/nodes.js';
 import type { Tracking } from '../observe/tracks.js';
 import type { Health } from '../observe/unhealthy-nodes.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { faultsAwaitingCanary, markFaultsAnswered } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
+import { wasUnhealthy } from '../record/unhealthy.js';
 import type { StartContext } from '../types.js';
 import { followTrial } from './follow-trial.js';
 import { followSoak } from './soak.js';

@@ -204,7 +204,7 @@ export interface RolloutProgress {
    */
   readonly proven?: Readonly<Record<string, number>> | undefined;
   /**
-   * Up to 100 unhealthy nodes among the updated ones, as keys. The values have no meaning.
+   * Up to 100 unhealthy nodes among the updated ones. `unhealthy.ts` packs and unpacks them.
    *
    * Written by `observe/unhealthy-nodes.ts`. A node is removed when it is healthy again, or is no
    * longer judged. An InPlacePool without a record restores the names from its nodes

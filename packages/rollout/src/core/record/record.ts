@@ -22,6 +22,7 @@ import { nameOf } from '../../objects/helpers.js';
 import { knownProgress, readProgress } from './progress-format.js';
 import type { RolloutProgress } from './progress.js';
 import { readStall, type Stall } from './stall.js';
+import { unpackUnhealthyNodes } from './unhealthy.js';
 
 /** The stored state of a pool's rollout. */
 export interface PoolRecord {
@@ -173,15 +174,8 @@ export function collectSlots(
 
 /** Returns the nodes that a plan looks at because the progress names them. Names may repeat. */
 export function followedNodes(progress: RolloutProgress): readonly string[] {
-  const {
-    tracked = [],
-    closed = [],
-    longWaits = [],
-    running,
-    canaries,
-    lastWave,
-    ill = {},
-  } = progress;
+  const { tracked = [], closed = [], longWaits = [], running, canaries, lastWave } = progress;
+  const unhealthy = unpackUnhealthyNodes(progress);
   const entries = [...tracked, ...closed, ...longWaits, ...running];
-  return [...entries.map(({ name }) => name), ...canaries, ...lastWave, ...Object.keys(ill)];
+  return [...entries.map(({ name }) => name), ...canaries, ...lastWave, ...unhealthy];
 }

@@ -3,9 +3,9 @@
 import type { Blocker } from '../../objects/blocker.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { hasWayBackCordon } from '../node.js';
-import { wasUnhealthy } from '../observe/nodes.js';
 import type { Starts } from '../outcome.js';
 import { takesNoSlot } from '../record/set-aside.js';
+import { wasUnhealthy } from '../record/unhealthy.js';
 import type { RolloutContext } from '../types.js';
 import type { StatusLine } from './lines.js';
 

@@ -32,7 +32,7 @@ export function stoppedPool(traits: StopTraits): Observation {
   return Object.assign(observation, {
     failedWorkloads: [workload],
     stops: workload.stands === true ? [workload] : [],
-    ill: unhealthy === undefined ? undefined : { [unhealthy]: '' },
+    unhealthyNodes: unhealthy === undefined ? [] : [unhealthy],
     updated: observation.context.nodes.filter(({ state }) => state === 'done'),
     progress: progressWith({
       ...pool.progress,

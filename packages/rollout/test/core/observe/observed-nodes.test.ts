@@ -272,9 +272,9 @@ describe('an updated node', () => {
       expected: 'healthy',
     },
   ])('$rule', (row) => {
-    const { ill, allowsOnlyFixes } = observePool(row);
+    const { progress, allowsOnlyFixes } = observePool(row);
     const isUnhealthy = row.expected === 'unhealthy';
-    expect({ ill, allowsOnlyFixes }).toEqual({
+    expect({ ill: progress.ill, allowsOnlyFixes }).toEqual({
       ill: isUnhealthy ? { a: '' } : undefined,
       allowsOnlyFixes: isUnhealthy,
     });

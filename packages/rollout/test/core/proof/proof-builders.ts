@@ -40,7 +40,7 @@ export function proofFacts({ observed, progress, ...pool }: Situation): ProofFac
     unreleasedSlots: new Map(),
     updated: context.nodes.filter(({ state }) => state === 'done'),
     findings: [],
-    ill: undefined,
+    unhealthyNodes: [],
     failedWorkloads: [],
     stops: [],
     harms: stored.harms,

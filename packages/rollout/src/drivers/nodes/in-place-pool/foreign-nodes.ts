@@ -11,11 +11,11 @@ import {
   poolNamedIn,
   readMarks,
 } from '@gardener-inplace/node-state/internal';
-import { wasUnhealthy } from '../../../core/observe/nodes.js';
 import { nameOf, own } from '../../../objects/helpers.js';
 import type { AnsweredPool } from './host-answers.js';
 import type { ObservedPool } from './requests.js';
 import { isOutOfServiceUse, type NodeUse } from './sharing/node-uses.js';
+import { unpackUnhealthyNodes, wasUnhealthy } from '../../../core/record/unhealthy.js';
 
 /**
  * Returns the names of the foreign members. Another pool either uses such a node, or has marked it
@@ -104,7 +104,7 @@ export function isUnavailableElsewhere({ sharing, stored }: AnsweredPool, name: 
 
   // While we have unhealthy nodes, only their fixes start, and those do not wait for the unhealthy
   // nodes of other pools.
-  const hasUnhealthyNodes = Object.keys(stored.ill ?? {}).length > 0;
+  const hasUnhealthyNodes = unpackUnhealthyNodes(stored).length > 0;
   if (hasUnhealthyNodes && sharing.awaitsFixElsewhere(name)) return false;
 
   return isOutOfServiceUse(sharing.useOf(name));

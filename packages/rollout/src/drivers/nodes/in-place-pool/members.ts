@@ -7,6 +7,7 @@ import { selectsNode } from '@gardener-inplace/api/internal';
 import { readMarks } from '@gardener-inplace/node-state/internal';
 import { classifySoak } from '../../../core/proof/state.js';
 import { isReregistered } from '../../../core/record/set-aside.js';
+import { unpackUnhealthyNodes } from '../../../core/record/unhealthy.js';
 import type { Blocker } from '../../../objects/blocker.js';
 import { nameOf } from '../../../objects/helpers.js';
 import { type AnsweredPool, findOverlap } from './host-answers.js';
@@ -23,8 +24,9 @@ export interface PoolMembers {
 }
 
 export function chooseMembers(facts: AnsweredPool): PoolMembers {
-  const { tracked = [], ill: unhealthy = {} } = facts.stored;
-  const trackedNames = new Set([...tracked.map(({ name }) => name), ...Object.keys(unhealthy)]);
+  const { tracked = [] } = facts.stored;
+  const unhealthy = unpackUnhealthyNodes(facts.stored);
+  const trackedNames = new Set([...tracked.map(({ name }) => name), ...unhealthy]);
 
   const leftAlone = findNodesToLeaveAlone(facts, trackedNames);
   const selected = facts.selectedNodes.filter((node) => !leftAlone.has(node));

@@ -7,6 +7,7 @@ import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { templateKey } from '../../../core/observe/workload-names.js';
 import type { PoolMemory } from '../../../core/record/progress.js';
+import { packUnhealthyNodes } from '../../../core/record/unhealthy.js';
 import { isReady, nameOf, own } from '../../../objects/helpers.js';
 
 const maximumTemplateKeys = 20;
@@ -43,8 +44,7 @@ export function readMemoryFromNodes(nodes: readonly Node[]): PoolMemory | undefi
 
   const readyCounts = unhealthy.flatMap(readReadyCounts);
   return {
-    // `ill` is the stored set of unhealthy nodes. Only its keys have a meaning.
-    ill: Object.fromEntries(unhealthy.map((node) => [nameOf(node), ''])),
+    ill: packUnhealthyNodes(unhealthy.map(nameOf)),
     wasReady: readyCounts.length === 0 ? undefined : Object.fromEntries(readyCounts),
   };
 }

@@ -3,13 +3,13 @@ import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { selectsNode } from '@gardener-inplace/api/internal';
 import { poolNamedIn, readMarks } from '@gardener-inplace/node-state/internal';
-import { wasUnhealthy } from '../../../core/observe/nodes.js';
 import type { RolloutProgress } from '../../../core/record/progress.js';
 import {
   findActiveSetAside,
   isReregistered,
   type StoredSetAside,
 } from '../../../core/record/set-aside.js';
+import { unpackUnhealthyNodes, wasUnhealthy } from '../../../core/record/unhealthy.js';
 import { memoized, nameOf } from '../../../objects/helpers.js';
 import { type NodesRecord, parseNodesRecord, progressOrMemoryOf } from '../record.js';
 
@@ -53,12 +53,10 @@ export function isNodeOfPool(
 }
 
 /** Returns the names of the nodes that the pool last saw unhealthy or degraded. */
-export function findUnhealthyOrDegraded({
-  tracked = [],
-  ill: unhealthy = {},
-}: StoredProgress): ReadonlySet<string> {
+export function findUnhealthyOrDegraded(stored: StoredProgress): ReadonlySet<string> {
+  const { tracked = [] } = stored;
   const degraded = tracked.filter(({ state }) => state === 'worse').map(({ name }) => name);
-  return new Set([...Object.keys(unhealthy), ...degraded]);
+  return new Set([...unpackUnhealthyNodes(stored), ...degraded]);
 }
 
 /**

@@ -13,7 +13,6 @@ import type { Phase } from '@gardener-inplace/node-state';
 import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, isRequestTarget, requestOn } from '@gardener-inplace/node-state/internal';
 import { activeStops } from '../../../core/observe/failed-workloads.js';
-import { wasUnhealthy } from '../../../core/observe/nodes.js';
 import { classifySoak, wereCanariesTried } from '../../../core/proof/state.js';
 import type { NodeReport } from '../../../core/status/report.js';
 import type { PoolWarning } from '../../../core/status/warnings.js';
@@ -22,6 +21,7 @@ import { agentLevels, oldAgentBlocker } from './agent-levels.js';
 import type { AnsweredPool } from './host-answers.js';
 import { compareKubelet } from './host-reports.js';
 import type { StoredProgress } from './record.js';
+import { wasUnhealthy } from '../../../core/record/unhealthy.js';
 
 /** The requests that concern a pool. */
 interface PoolRequests {

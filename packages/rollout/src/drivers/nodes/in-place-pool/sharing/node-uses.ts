@@ -7,6 +7,7 @@ import { decodeNode, holdsSlot, poolNamedIn } from '@gardener-inplace/node-state
 import { listClosedNodes } from '../../../../core/gates/closing.js';
 import { classifySoak, runningTrial } from '../../../../core/proof/state.js';
 import { collectSlots } from '../../../../core/record/record.js';
+import { unpackUnhealthyNodes } from '../../../../core/record/unhealthy.js';
 import { findStartupTaint } from '../../../../node/taints.js';
 import { isReady, nameOf } from '../../../../objects/helpers.js';
 import type { NodesRecord } from '../../record.js';
@@ -81,7 +82,7 @@ interface UseFacts {
 
 /** Returns the pool's use of each node, by name. Each step overrides the steps before it. */
 export function readNodeUses(facts: UseFacts): ReadonlyMap<string, NodeUse> {
-  const { tracked = [], ill: unhealthy = {} } = facts.stored;
+  const { tracked = [] } = facts.stored;
   const uses = new Map<string, NodeUse>();
 
   for (const name of listCanariesUnderProof(facts)) uses.set(name, 'canary');
@@ -93,7 +94,7 @@ export function readNodeUses(facts: UseFacts): ReadonlyMap<string, NodeUse> {
     uses.set(name, state === 'updating' ? 'returning' : 'unproven');
   }
 
-  for (const name of Object.keys(unhealthy)) {
+  for (const name of unpackUnhealthyNodes(facts.stored)) {
     uses.set(name, isOnlySuspect(facts, name, uses.get(name)) ? 'suspect' : 'unhealthy');
   }
 

@@ -6,6 +6,7 @@ import { activeStops } from '../../../../core/observe/failed-workloads.js';
 import { untriedCanaries } from '../../../../core/proof/state.js';
 import type { FailedWorkload } from '../../../../core/record/failed-workload.js';
 import { findActiveSetAside, type SetAsideNodes } from '../../../../core/record/set-aside.js';
+import { unpackUnhealthyNodes } from '../../../../core/record/unhealthy.js';
 import { findCondition, lazy, nameOf } from '../../../../objects/helpers.js';
 import { checkPolicy } from '../../../../policy/check.js';
 import type { PoolPolicy } from '../../../../policy/policy.js';
@@ -76,7 +77,7 @@ export function readPoolState(
     uses: readNodeUses({ pool, record, stored, nodes, members, suspects, now }),
     policy,
     limit,
-    unhealthy: Object.keys(stored.ill ?? {}),
+    unhealthy: unpackUnhealthyNodes(stored),
     stoppedBy: stops[0]?.name,
     suspects,
     // A decision to set a node aside as gone ends when a new Node has its name. Across pools,
