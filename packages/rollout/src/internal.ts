@@ -86,6 +86,7 @@ export { type PoolView, viewPool } from './drivers/machines/view.js';
 export { leaderLeases } from './objects/leader.js';
 export { passReadingOn, readOnce, withSharedReading } from './objects/shared-reading.js';
 export { requireKnownPolicyKeys } from './policy/check.js';
+export { overridePolicy } from './policy/policy.js';
 export { timeText } from './policy/time-zones.js';
 export { exclusiveClaims, isImpossible } from './public/drains.js';
 export {

@@ -1,6 +1,7 @@
 // Reads the rollout policy from `--policy` and from flags, and warns of mistakes in it.
 import { unreplacedVariables } from '@gardener-inplace/api/internal';
 import { checkPolicy, type PoolPolicy, type PoolWarning } from '@gardener-inplace/rollout';
+import { overridePolicy } from '@gardener-inplace/rollout/internal';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
@@ -32,10 +33,8 @@ export async function readPolicy(call: PolicySource): Promise<PoolPolicy> {
   const overrides = Object.fromEntries(
     usedFlags.map((flag) => [toPolicyKey(flag), parseFlagValue(flag, flags[flag])]),
   );
-  // A soak without a canary is invalid, so `--canary 0` also turns off a soak from the file.
-  const impliedOverrides = overrides['canary'] === 0 ? { soak: '0s' } : {};
 
-  return requireValidPolicy({ ...filePolicy, ...impliedOverrides, ...overrides }, (field) => {
+  return requireValidPolicy(overridePolicy<object>(filePolicy, overrides), (field) => {
     const flag = usedFlags.find((each) => field.startsWith(toPolicyKey(each)));
     return `--${flag ?? 'policy'}`;
   });

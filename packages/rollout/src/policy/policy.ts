@@ -91,6 +91,18 @@ export function withParsedWindow(policy: PoolPolicy): CanonicalPolicy {
   return (hasValidWindow ? { ...policy, window } : policy) as CanonicalPolicy;
 }
 
+/**
+ * Replaces keys of a policy, and checks nothing. A soak without a canary is invalid, so
+ * `{ canary: 0 }` also turns off the policy's soak, unless `changes` has a `soak` of its own.
+ */
+export function overridePolicy<Policy extends object>(
+  policy: Policy,
+  changes: Policy & { readonly canary?: unknown },
+): Policy {
+  const implied = changes.canary === 0 ? { soak: '0s' } : {};
+  return { ...policy, ...implied, ...changes };
+}
+
 /** Returns the policy without the keys that the driver cannot honor. */
 export function withoutIgnored(policy: PoolPolicy, driver: DriverName): PoolPolicy {
   return Object.fromEntries(Object.entries(policy).filter(([name]) => !isIgnoredBy(driver, name)));

@@ -1,7 +1,12 @@
 // Reads the policy of a running rollout from the conductor's Lease, and stores a changed one.
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { withoutDefinitions } from '../../policy/actions.js';
-import { type CanonicalPolicy, type PoolPolicy, withParsedWindow } from '../../policy/policy.js';
+import {
+  type CanonicalPolicy,
+  overridePolicy,
+  type PoolPolicy,
+  withParsedWindow,
+} from '../../policy/policy.js';
 import { resolveRules } from '../../policy/rules.js';
 import { canonicalPolicy } from '../../policy/spellings.js';
 import {
@@ -36,25 +41,13 @@ export function runningPolicy(
     );
   }
 
-  return applyChanges(running?.policy ?? {}, withParsedWindow(changes));
+  return overridePolicy(withoutZeroCanary(running?.policy ?? {}), withParsedWindow(changes));
 }
 
-/**
- * Each key of `changes` replaces the recorded one. Two more rules keep `canary` and `soak` in line,
- * because a policy with a soak and `canary: 0` is invalid:
- *
- * - A recorded `canary: 0` is dropped. The default then applies, so `{ soak: '1h' }` gets a canary.
- * - `{ canary: 0 }` also ends the recorded soak, unless `changes` has a `soak` of its own. So
- *   `{ canary: 0, soak: '1h' }` stays as the caller wrote it, and the planner refuses it.
- */
-function applyChanges(recorded: CanonicalPolicy, changes: CanonicalPolicy): CanonicalPolicy {
-  const { canary, ...otherKeys } = recorded;
+/** Drops a recorded `canary: 0`. The default then applies, so `{ soak: '1h' }` gets a canary. */
+function withoutZeroCanary({ canary, ...otherKeys }: CanonicalPolicy): CanonicalPolicy {
   const hasCanaries = canary !== undefined && canary > 0;
-  const kept = hasCanaries ? { canary, ...otherKeys } : otherKeys;
-
-  const turnsCanariesOff = changes.canary === 0;
-  const defaults = turnsCanariesOff ? { ...kept, soak: '0s' } : kept;
-  return { ...defaults, ...changes };
+  return hasCanaries ? { canary, ...otherKeys } : otherKeys;
 }
 
 /**
