@@ -76,7 +76,7 @@ export { forecastConductor } from './drivers/conductor/forecast.js';
 export { readConductorRecord } from './drivers/conductor/record.js';
 export { runningPolicy, runningPolicyWrites } from './drivers/conductor/running-policy.js';
 export { needsChecksum } from './drivers/machines/agent-secret.js';
-export { budgetOf, maxUnavailableOf } from './drivers/machines/budget.js';
+export { budgetOf, maxUnavailableOf } from './drivers/machines/limit-use.js';
 export { statusOfPool } from './drivers/machines/explain.js';
 export { resolveFenceposts, type StatedLimits } from './drivers/machines/fenceposts.js';
 export { planRollout } from './drivers/machines/forecast.js';

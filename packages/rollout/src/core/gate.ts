@@ -1,5 +1,4 @@
-// A gate is a function that says why a node must not start. This file has the type of the gates
-// that callers pass in, and applies a list of gates.
+// Has the type of the gates that callers pass in, and applies a list of gates.
 import type { Node, Pod } from '@gardener-inplace/api';
 import { isRecord, requireTimestamp } from '@gardener-inplace/api/internal';
 import { type Blocker, createBlocker, type Cause } from '../objects/blocker.js';

@@ -1,8 +1,7 @@
 // Compares the stored progress with what the nodes and pods show now. Every gate reads the result.
 // Nothing here decides whether a node may start.
 //
-// A track is the record's entry about one node whose update the rollout has to account for. The
-// `follow...` functions each take a part of the stored progress, and return its next value.
+// The `follow...` functions each take a part of the stored progress, and return its next value.
 import type { Pod } from '@gardener-inplace/api';
 import { sortByNamespaceAndName } from '../objects/read.js';
 import { followAffectedNodes } from './observe/affected-nodes.js';

@@ -12,7 +12,7 @@ import { simulate } from '../core/forecast/simulate.js';
 import type { RolloutForecast } from '../core/forecast/types.js';
 import { createStatusEstimator, type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { explainOptionNames } from '../drivers/conductor/explain.js';
-import { isBudgetRaised } from '../drivers/machines/budget.js';
+import { isBudgetRaised } from '../drivers/machines/limit-use.js';
 import { planRollout } from '../drivers/machines/forecast.js';
 import { isLedByManager, type PoolView, viewPool } from '../drivers/machines/view.js';
 import type { ExplainNodePoolOptions } from '../drivers/conductor/explain.js';

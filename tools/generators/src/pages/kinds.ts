@@ -37,7 +37,8 @@ export function kindsOfPool(): Generated {
   const lines = blocks(
     ['# Kinds of pool'],
     prose(`One planner rolls out every [kind of pool](../how-it-works.md#kinds-of-pool), so a rule normally holds for all kinds. This
-      page lists the intended exceptions, for maintainers who change the planner.
+      page lists the intended exceptions, for maintainers who change the planner. The traits that the planner reads for each kind
+      stand side by side in [\`kinds.ts\`](../../packages/rollout/src/core/kinds.ts).
 
       The tests in \`packages/rollout/test/stories\` run the same scenarios against each kind. They fail if a difference is missing from
       [\`differences.json\`](../../${differencesFile}), or if no scenario shows a listed difference. To add a difference, edit that file and run

@@ -206,10 +206,8 @@ function isExpectedToEnd(stop: FailedWorkload, actual: StartContext): boolean {
 }
 
 /**
- * A track is the record's entry for a node that has had a slot. A simulation keeps those of the
- * canaries, and those in the state `waiting`. That state means that the node needs another update:
- * the pool has a new target, or the node is still degraded. Such a track loses its baseline, the
- * state before the update, so that the node is not found to be degraded against it.
+ * A simulation keeps the tracks of the canaries, and those of the nodes that wait for another
+ * update. The latter lose their baseline, so that the node is not found to be degraded against it.
  */
 function selectSimulatedTracks({ tracked, canaries }: RolloutProgress): RolloutProgress['tracked'] {
   return tracked

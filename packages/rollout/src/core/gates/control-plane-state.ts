@@ -112,8 +112,7 @@ function readOtherRecords({ otherRecords = [] }: ClusterFacts): readonly PoolRec
 export type Tracks = Iterable<Omit<Track, 'baseline'>>;
 
 /**
- * Returns the problems that the tracks of control plane nodes show, by node name. A track is what a
- * pool's record knows about a node since the start of its update.
+ * Returns the problems that the tracks of control plane nodes show, by node name.
  *
  * @param isKnown whether a control plane node of this name is known
  */

@@ -1,8 +1,8 @@
 // Decides which nodes may start while an unhealthy node or a failed workload stops the pool. The
 // update of such a node is called a fix, because it may bring a version that ends the stop.
 //
-// In a recurring pool, hosts ask for updates again and again, and each update may bring a later
-// version. A node is affected if it has the version on which a workload failed, or a later one.
+// In a recurring pool, each update may bring a later version. A node is affected if it has the
+// version on which a workload failed, or a later one.
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';

@@ -1,6 +1,5 @@
 // Decides what a pool remembers while it has no rollout: everything about its health for as long as
-// that matters, and afterwards only what the next rollout has to know. This "memory" is the part of
-// the record that is about health, such as failed workloads, unhealthy nodes and past faults.
+// that matters, and afterwards only what the next rollout has to know.
 import { successTime } from '../../node/history.js';
 import type { Observation } from '../observation.js';
 import { isOfLastDay } from '../observe/known-versions.js';

@@ -1,5 +1,5 @@
-// A node is drained only once its agent has fetched what the update needs, which is called staging.
-// This file decides which picked nodes wait for that, and which agents are asked to begin.
+// A node is drained only once its agent has staged the update. This file decides which picked nodes
+// wait for that, and which agents are asked to begin.
 //
 // We write a request on the Node, and the agent writes a report. Each names a config by its
 // checksum. An agent counts as asked if the two checksums match. The first row that fits applies:

@@ -1,9 +1,5 @@
 // Decides which nodes of a pool start their update now, and why the others wait. Every driver and
 // the forecast decide through `decideStarts`.
-//
-// The progress is the part of the record that lasts for one rollout. The memory is what it says
-// about health. A recurring pool, whose hosts ask for updates again and again, keeps that memory
-// between its rounds.
 import { indexPods } from '../../drain/pods.js';
 import type { Blocker } from '../../objects/blocker.js';
 import { lazy } from '../../objects/helpers.js';

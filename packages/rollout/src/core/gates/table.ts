@@ -48,7 +48,7 @@ export const purposes = [
 
   // Is the pool complete?
   'end', // No node is left to start.
-  'idle', // A pool whose hosts ask for updates again and again is between two rounds.
+  'idle', // A recurring pool is between two rounds.
 ] as const;
 
 export type Purpose = (typeof purposes)[number];

@@ -1,8 +1,6 @@
 // Decides which tracks stay in the record: in every plan, when further nodes start, and when a new
 // rollout begins. tracks.ts adds the tracks, and follow-node.ts changes them.
-//
-// A track is the record's entry for a node whose update the rollout follows. Its state `back` means
-// that the node is updated and Ready.
+// record/track.ts describes their states.
 import type { RolloutProgress } from '../record/progress.js';
 import { type Track, unpackTracks } from '../record/track.js';
 import type { StartContext } from '../types.js';

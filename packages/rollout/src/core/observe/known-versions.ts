@@ -4,9 +4,8 @@
 // So the answers rest on clues: the record, the times of updates, and kernels. If they do not
 // decide, a node that is up to date is not old, and in a recurring pool not new either.
 //
-// A recurring pool is one whose hosts ask for updates again and again, such as for reboots. There,
-// the state `done` may only mean that a host has not asked yet. A requested update is one that was
-// asked for on a single node, and brings no new version.
+// In a recurring pool, the state `done` may only mean that a host has not asked yet. A requested
+// update is one that was asked for on a single node, and brings no new version.
 import type { Node } from '@gardener-inplace/api';
 import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';

@@ -95,8 +95,8 @@ function isWaitingWithoutHistory(pool: JudgedPool, { name, state }: RolloutNode)
   const { context, progress, tracks } = pool;
   const remembersNode = tracks.has(name) || wasUnhealthy(progress, name);
 
-  // A pool whose hosts ask for updates again and again keeps its health between rollouts. `exposed`
-  // lists the nodes with a version on which a workload has failed.
+  // A recurring pool keeps its health between rollouts. `exposed` lists the nodes with a version on
+  // which a workload has failed.
   const remembersPool = context.kind.isRecurring || progress.exposed !== undefined;
   return !remembersNode && !remembersPool;
 }

@@ -206,8 +206,8 @@ export function faultsInNewRollout(
     isAnswered === true && time - Date.parse(seenAt) >= day;
   const remaining = harms?.filter((fault) => !isExpired(fault));
 
-  // The target of a recurring pool, whose hosts ask for updates again and again, also changes with
-  // each round. That need not bring another version.
+  // The target of a recurring pool also changes with each round, which need not bring another
+  // version.
   const mayBeSameVersion = !isNewRollout || isNewRound;
   if (mayBeSameVersion) return remaining;
 

@@ -1,10 +1,10 @@
 // Decides which nodes are the canaries. At first, they are the nodes that start first. Others take
 // their place when a canary leaves, when only control plane nodes have soaked, and after a fault.
 //
-// The canaries' proof is their soak and their trial. A fault is a problem that an updated node has
-// had. The record keeps it in `harms` after the node has recovered, because a user may only have
-// repaired that one host. One node is then updated alone: the next canary, stored as `successor`.
-// That answers the fault, which means that it needs no further canary.
+// A fault is a problem that an updated node has had. The record keeps it in `harms` after the node
+// has recovered, because a user may only have repaired that one host. One node is then updated
+// alone: the next canary, stored as `successor`. That answers the fault, so it needs no further
+// canary.
 import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { automaticNodes, awaitsVersion, hasManualSelection, isWaitingUnstarted } from '../node.js';
 import { isNodeDown } from '../observe/known-versions.js';

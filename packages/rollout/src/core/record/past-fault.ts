@@ -28,8 +28,7 @@ export interface PastFault {
    *
    * `proof/canaries.ts` sets this when that node is past its own trial and replaces the canaries.
    * If no soak can follow, it does so when that node is done. It is also set for a brief failure,
-   * for a fault on a node that a user has accepted, and after a new target in a pool whose hosts
-   * ask for updates again and again.
+   * for a fault on a node that a user has accepted, and after a new target in a recurring pool.
    */
   readonly isAnswered?: boolean | undefined;
 }

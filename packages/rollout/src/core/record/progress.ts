@@ -1,8 +1,7 @@
 // The progress of a rollout: everything that one plan has to tell the next, apart from the slots.
 // It is the largest part of the record, which record.ts describes as a whole.
 //
-// A recurring pool is one whose hosts ask for updates again and again, such as for reboots. A node
-// is "back" when it has returned to service after its update.
+// A node is "back" when it has returned to service after its update.
 //
 // Each field says what it means, which file writes it, and when it is removed. Three rules remove
 // fields beyond that:
@@ -174,8 +173,7 @@ export interface RolloutProgress {
   readonly unplacedSince?: string | undefined;
 
   // The health of workloads and nodes. These fields outlast a new target, except as `harms` says. A
-  // template key is a hash that identifies a workload's pod template. A stop is the entry of a
-  // workload that blocks the version.
+  // template key is a hash that identifies a workload's pod template.
 
   /**
    * By template key: how many ready pods a workload had when a drain disturbed it.

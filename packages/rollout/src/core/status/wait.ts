@@ -11,7 +11,7 @@ import type { RolloutContext } from '../types.js';
 import type { StatusLine } from './lines.js';
 import { awaitsTarget } from './reasons.js';
 
-/** What the driver, the code for one kind of pool, reports about its pool for the status. */
+/** What the driver reports about its pool for the status. */
 export interface StatusInput {
   /** One line for each node. */
   readonly lines: readonly StatusLine[];

@@ -1,5 +1,4 @@
-// What the steps of an update need from a driver, and how they write to a Node. A driver holds what
-// differs between kinds of pool, such as whether each node has a Machine.
+// What the steps of an update need from a driver, and how they write to a Node.
 import {
   type Claim,
   type Effect,

@@ -1,5 +1,5 @@
-// Writes and removes the annotation that asks a node's agent to stage its update, which means to
-// download it before the drain. gates/staging.ts decides which agents are asked.
+// Writes and removes the annotation that asks a node's agent to stage its update.
+// gates/staging.ts decides which agents are asked.
 import { marks } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
 import {
@@ -47,8 +47,8 @@ function removeRequest(rollout: UpdateContext, member: RolloutNode): Decision {
 
 /**
  * Withdraws a request that the agent has left unanswered. This applies only to a recurring pool,
- * whose hosts ask for updates again and again. Such a pool then asks another node instead. If the
- * old requests stayed valid, agents that come back would all stage at once.
+ * which then asks another node instead. If the old requests stayed valid, agents that come back
+ * would all stage at once.
  */
 function withdrawUnansweredRequest(
   rollout: UpdateContext,

@@ -7,7 +7,7 @@ import { nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../../core/node.js';
 import { withUpdateState } from '../../core/observe/nodes.js';
 import type { UpdateContext } from '../../core/steps/driver.js';
-import { isDeploymentTerminating, staysAvailable } from './budget.js';
+import { isDeploymentTerminating, staysAvailable } from './limit-use.js';
 import type { Preservation } from './preservation.js';
 import type { Member, PoolView } from './view.js';
 

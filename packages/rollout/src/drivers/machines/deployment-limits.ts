@@ -7,7 +7,7 @@ import { countWhere, listed, nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import type { Slot } from '../../core/record/record.js';
 import type { NodeGroup } from '../../core/types.js';
-import { budgetOf, listSetAsideMembers, staysAvailable } from './budget.js';
+import { budgetOf, listSetAsideMembers, staysAvailable } from './limit-use.js';
 import {
   type DeploymentView,
   type Member,

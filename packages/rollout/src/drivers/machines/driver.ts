@@ -1,6 +1,6 @@
 // The driver for a pool of MachineDeployments. It answers the core's questions from the pool's
-// deployments, sets and machines, and builds the context that plans and reports work on. The core
-// is the part of the planner that all kinds of pool share. `UpdateDriver` documents its questions.
+// deployments, sets and machines, and builds the context that plans and reports work on.
+// `UpdateDriver` documents its questions.
 import { type MachineSet, marks, type Node } from '@gardener-inplace/api';
 import { data } from '@gardener-inplace/node-state/internal';
 import { findNodesNotBack } from '../../core/gates/min-ready.js';
@@ -15,7 +15,7 @@ import { poolKinds } from '../../core/kinds.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Driver, RolloutPool } from '../../core/types.js';
 import { judgeAppliedConfiguration } from './agent-configuration.js';
-import { budgetOf, countOwned, findSetAsideNodes } from './budget.js';
+import { budgetOf, countOwned, findSetAsideNodes } from './limit-use.js';
 import {
   buildMachineNode,
   isFailedAndKept,

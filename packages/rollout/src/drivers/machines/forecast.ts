@@ -20,7 +20,7 @@ import {
   isDeploymentTerminating,
   maxUnavailableOf,
   surgeOf,
-} from './budget.js';
+} from './limit-use.js';
 import type { StepContext } from './context.js';
 import { computeDeploymentLimits, deploymentLimitBlocker } from './deployment-limits.js';
 import { getOrCreateContext } from './driver.js';

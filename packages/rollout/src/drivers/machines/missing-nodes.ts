@@ -7,7 +7,7 @@ import { countWhere, nameOf } from '../../objects/helpers.js';
 import { classifyDeparture } from '../../core/observe/nodes.js';
 import { takesNoSlot } from '../../core/record/set-aside.js';
 import type { Removal } from '../../core/types.js';
-import { findSetAsideNodes, isDeploymentTerminating } from './budget.js';
+import { findSetAsideNodes, isDeploymentTerminating } from './limit-use.js';
 import { type Member, memberNodeName, type PoolView } from './view.js';
 
 /** The phases of a machine whose node has not joined the cluster yet. */

@@ -9,7 +9,7 @@ import {
   isRolling,
   listSetAsideMembers,
   surgeOf,
-} from './budget.js';
+} from './limit-use.js';
 import { type DeploymentView, type Member, memberHasSlot, type PoolView } from './view.js';
 
 /** Describes each machine that counts against the limit without a slot, as `name (cause)`. */

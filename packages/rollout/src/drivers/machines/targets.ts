@@ -6,7 +6,7 @@ import { nameOf, own } from '../../objects/helpers.js';
 import { formatTime, minute, timestamp } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 import type { Targets } from '../../core/types.js';
-import { isDeploymentTerminating } from './budget.js';
+import { isDeploymentTerminating } from './limit-use.js';
 import type { DeploymentView, Member, PoolView } from './view.js';
 
 /**

@@ -11,7 +11,7 @@ import type { ResolvedPolicy } from '../../policy/policy.js';
 import { needsHistory, resolveRules } from '../../policy/rules.js';
 import { policyWarnings } from '../../policy/warnings.js';
 import type { PoolStatus } from '../../core/status/status.js';
-import { isBudgetRaised } from './budget.js';
+import { isBudgetRaised } from './limit-use.js';
 import type { StepContext } from './context.js';
 import { readConfiguredLimits } from './fenceposts.js';
 import type { DeploymentView, PoolView } from './view.js';

@@ -16,7 +16,7 @@ import {
 import { ForecastRecorder } from '../../../src/core/forecast/recorder.js';
 import type { RolloutForecast } from '../../../src/core/forecast/types.js';
 import { nodeInState } from '../../../src/core/node.js';
-import { maxUnavailableOf } from '../../../src/drivers/machines/budget.js';
+import { maxUnavailableOf } from '../../../src/drivers/machines/limit-use.js';
 import { getOrCreateContext } from '../../../src/drivers/machines/driver.js';
 import { explain } from '../../../src/drivers/machines/explain.js';
 import { awaitsAgent, SimulatedCluster } from './simulated-cluster.js';

@@ -1,7 +1,7 @@
 // Decides the conditions `Available` and `Progressing` of a MachineDeployment, and merges them into
 // the conditions that its status has.
 import type { Condition } from '@gardener-inplace/api';
-import { countLiving, maxUnavailableOf } from '../budget.js';
+import { countLiving, maxUnavailableOf } from '../limit-use.js';
 import type { StepContext } from '../context.js';
 import { isLimitShared } from '../deployment-limits.js';
 import type { DeploymentView } from '../view.js';

@@ -8,7 +8,7 @@ import {
   countWantedMachines,
   isDeploymentTerminating,
   maxUnavailableOf,
-} from '../budget.js';
+} from '../limit-use.js';
 import type { StepContext } from '../context.js';
 import { pruneDeletionList } from '../scaled-down.js';
 import { isScaleUpDisabled } from '../template.js';

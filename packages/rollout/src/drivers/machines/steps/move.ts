@@ -3,7 +3,7 @@ import { type Machine, type MachineSet, marks } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import type { Decision, Write } from '../../../objects/write.js';
 import { findReachedTarget } from '../../../core/steps/release.js';
-import { countOwned, isSetEmpty } from '../budget.js';
+import { countOwned, isSetEmpty } from '../limit-use.js';
 import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
 import { type DeploymentView, findSetWithHash, type Member } from '../view.js';

@@ -3,7 +3,7 @@ import { resources } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { minute } from '../../../objects/time.js';
 import type { Decision } from '../../../objects/write.js';
-import { isSetEmpty } from '../budget.js';
+import { isSetEmpty } from '../limit-use.js';
 import { hashOfSet, isScaleUpDisabled, parseWantedSince } from '../template.js';
 import type { DeploymentView } from '../view.js';
 import { deleteRequest } from '../writes.js';

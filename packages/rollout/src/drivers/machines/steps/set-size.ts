@@ -3,7 +3,7 @@
 import { type Machine, type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision, type Write } from '../../../objects/write.js';
-import { countOwned } from '../budget.js';
+import { countOwned } from '../limit-use.js';
 import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
 import { machineNameOf } from '../template.js';

@@ -3,7 +3,7 @@
 import { type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { isTerminating, nameOf } from '../../../objects/helpers.js';
 import { decide, type Decision, type Write } from '../../../objects/write.js';
-import { isDeploymentTerminating } from '../budget.js';
+import { isDeploymentTerminating } from '../limit-use.js';
 import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
 import {

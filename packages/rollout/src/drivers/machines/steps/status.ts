@@ -3,7 +3,7 @@
 import type { FailedMachine, Machine, MachineSet } from '@gardener-inplace/api';
 import { byName, countWhere, groupByNonEmptyKey, nameOf } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
-import { countLiving } from '../budget.js';
+import { countLiving } from '../limit-use.js';
 import { isFailedAndKept, type StepContext } from '../context.js';
 import { controllerUidOf, setsOwnedBy } from '../ownership.js';
 import { isAutoPreserved } from '../preserved.js';

@@ -3,7 +3,7 @@
 import type { Phase } from '@gardener-inplace/node-state';
 import { countWhere } from '../../../objects/helpers.js';
 import { isFitForRelease } from '../../../core/observe/nodes.js';
-import { countUpdated, staysAvailable, surgeOf } from '../budget.js';
+import { countUpdated, staysAvailable, surgeOf } from '../limit-use.js';
 import type { StepContext } from '../context.js';
 import { deletionOrder, hasLowPriority } from '../deletion-order.js';
 import { type DeploymentView, memberHasSlot, type Member } from '../view.js';

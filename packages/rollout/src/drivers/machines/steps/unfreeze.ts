@@ -11,7 +11,7 @@ import {
 } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
-import { countOwned, surgeOf } from '../budget.js';
+import { countOwned, surgeOf } from '../limit-use.js';
 import type { StepContext } from '../context.js';
 import type { DeploymentView } from '../view.js';
 import {

@@ -1,5 +1,5 @@
-// Follows the rounds of an InPlacePool. A round is one rollout of unchanged commands, with its own
-// canaries. Its target is the pool's revision and the number of the round.
+// Follows the rounds of an InPlacePool. The target of a round is the pool's revision and the
+// number of the round.
 import type { Node } from '@gardener-inplace/api';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import {

@@ -1,5 +1,5 @@
 // Counts the machines of a pool and of its deployments, and computes how many of them may be
-// unavailable at once. "Budget" here means that limit and its use, not a PodDisruptionBudget.
+// unavailable at once.
 import type { MachineSet } from '@gardener-inplace/api';
 import { countWhere, isTerminating } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
