@@ -373,7 +373,7 @@ export interface StartLimits {
 
 /**
  * What a forecast leaves out. It assumes that updated nodes are healthy and that staging, checks
- * and hooks succeed, and it starts the nodes that users select by itself.
+ * and hooks succeed, and it has its own code for the nodes that users select.
  */
 export interface RealPoolFacts extends Required<
   Pick<ClusterFacts, 'heartbeats' | 'resourceSlices' | 'replicas' | 'answers'>

@@ -48,7 +48,7 @@ export interface StartingPoint {
   readonly restartTimes: ReadonlyMap<string, number>;
 }
 
-/** A step of the simulation replaces those of these limits that it depends on. */
+/** No slot is free, and nothing else holds a node back. Each step of a simulation refines this. */
 export const initialLimits: StartLimits = {
   freeSlots: 0,
   isCounted: undefined,

@@ -185,6 +185,7 @@ describe('the nodes that start', () => {
 describe('a progress', () => {
   it.each<Situation & { rule: string; isStored: boolean }>([
     { rule: 'is not stored while no node is tracked', isStored: false },
+    { rule: 'is not by an InPlacePool either', kind: poolKinds.inPlacePool, isStored: false },
     { rule: 'is stored once a node starts', maxUnavailable: 1, isStored: true },
     { rule: 'is stored if the policy needs a history', policy: { canary: 1 }, isStored: true },
     { rule: 'is stored by a conductor', kind: poolKinds.conductor, isStored: true },

@@ -470,6 +470,13 @@ describe('the slot of a node outside the pool', () => {
     { rule: 'is closed if the node has no claim', context: outside(), outcome: 'closed' },
     { rule: 'stays while the node has a claim', context: outside(claimFor('v3')), outcome: 'kept' },
     {
+      rule: 'stays with Machines, whatever pool the claim names',
+      kind: poolKinds.machines,
+      slot: ours,
+      context: outside(claimFor(theirs.target)),
+      outcome: 'kept',
+    },
+    {
       rule: 'is closed by its own InPlacePool',
       kind: poolKinds.inPlacePool,
       slot: ours,
