@@ -172,7 +172,7 @@ function findUnavailableElsewhere({ otherNodes, overlay }: RolloutSources): read
 }
 
 function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver {
-  const { snapshot, record, policy, now, options, overlay } = sources;
+  const { snapshot, record, policy, now, options } = sources;
   const isRecordDamaged = snapshot.record !== undefined && record === undefined;
 
   return {
