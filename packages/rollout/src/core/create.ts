@@ -125,7 +125,7 @@ export function createPoolDisruptions(
       const member = membersByName.get(name);
       return member === undefined ? undefined : drainStartOf(member);
     },
-    hasLimit: (name) => {
+    hasDeletionLimit: (name) => {
       const member = membersByName.get(name);
       if (member === undefined) return false;
       const { node, settings } = member;

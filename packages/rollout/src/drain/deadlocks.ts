@@ -27,11 +27,11 @@ export interface DeadlockFacts {
   /** Returns when the node's drain began, or undefined if it has not begun. */
   readonly drainSince?: ((node: string) => string | undefined) | undefined;
   /**
-   * Whether the node's drain has a deletion limit: a point at which it deletes pods, even if their
-   * budget is used up. That is a Machine's timeout or number of attempts without `onDrainTimeout`,
-   * or a state of the node that forces its drain. `onDrainTimeout: force` does not count.
+   * Whether the node's drain has a point at which it deletes pods, even if their budget is used up.
+   * That is a Machine's timeout or number of attempts without `onDrainTimeout`, or a state of the
+   * node that forces its drain. `onDrainTimeout: force` does not count.
    */
-  readonly hasLimit?: (node: string) => boolean;
+  readonly hasDeletionLimit?: (node: string) => boolean;
 }
 
 /** The facts, with the lookups that the pods of all nodes share. */
@@ -268,7 +268,7 @@ function hasTiedVolume(context: DeadlockContext, pod: Pod): boolean {
 }
 
 const hasDeletionLimit = ({ index, nodeName }: DeadlockContext): boolean =>
-  index.facts.hasLimit?.(nodeName) === true;
+  index.facts.hasDeletionLimit?.(nodeName) === true;
 
 /**
  * Takes the place of a node that is not among `facts.nodes`. It is a single constant because

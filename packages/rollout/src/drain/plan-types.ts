@@ -40,7 +40,7 @@ interface HeldPod {
 }
 
 /** The input of the planner's own drains. It names pods as `namespace/name`. */
-export interface DrainFacts extends Omit<DrainInput, 'held'> {
+export interface DrainStepInput extends Omit<DrainInput, 'held'> {
   /** Neither the timeout nor the limit on eviction attempts deletes these pods. */
   readonly protectedPods: ReadonlySet<string>;
   /** The other pods that a disruption budget covers. */

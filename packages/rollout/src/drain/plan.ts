@@ -3,7 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { goesBeforeCritical, isCritical } from './critical-pods.js';
 import { limitEvictions } from './eviction-limit.js';
-import type { DrainExceptions, DrainFacts, DrainPlan, WaitingPod } from './plan-types.js';
+import type { DrainExceptions, DrainStepInput, DrainPlan, WaitingPod } from './plan-types.js';
 import { decidePodStep, type ObservedDrain } from './pod-step.js';
 import { podsToDrain } from './pods.js';
 
@@ -15,7 +15,7 @@ import { podsToDrain } from './pods.js';
  * @source machine-controller-manager, drain.go
  */
 export function planDrain(
-  input: DrainFacts,
+  input: DrainStepInput,
   exceptions: DrainExceptions = { podsNotWaitedFor: [], isStalled: false },
 ): DrainPlan {
   const { force, limits, volumes = [] } = input;
@@ -41,7 +41,7 @@ export function planDrain(
 }
 
 function observeDrain(
-  input: DrainFacts,
+  input: DrainStepInput,
   exceptions: DrainExceptions,
   remaining: readonly Pod[],
 ): ObservedDrain {
@@ -58,7 +58,7 @@ function observeDrain(
 
 /** Whether other pods, or the volumes that they have left, may still need the critical pods. */
 function mustCriticalPodsWait(
-  { pods, volumes = [], now, time }: DrainFacts,
+  { pods, volumes = [], now, time }: DrainStepInput,
   { podsNotWaitedFor, isStalled }: DrainExceptions,
 ): boolean {
   if (volumes.length > 0 && !isStalled) return true;

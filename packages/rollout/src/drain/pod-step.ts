@@ -11,11 +11,11 @@ import {
   isGracefulDeletionOverdue,
   isGracePeriodOver,
 } from './grace.js';
-import type { DrainFacts, DrainPlan, EvictionAnswer, WaitingPod } from './plan-types.js';
+import type { DrainStepInput, DrainPlan, EvictionAnswer, WaitingPod } from './plan-types.js';
 import { isMoving } from './pods.js';
 
 /** The input of a plan, with the facts that are the same for all pods. */
-export interface ObservedDrain extends Omit<DrainFacts, 'pods' | 'time'> {
+export interface ObservedDrain extends Omit<DrainStepInput, 'pods' | 'time'> {
   /** The pods that have to leave, highest priority first. */
   readonly remaining: readonly Pod[];
   /** The start and the length of the timeout. Undefined if the caller has not given them. */

@@ -41,7 +41,7 @@ export interface Blocker<Code extends string = BlockerCode | (string & {})> {
 interface BlockerFacts {
   /** The cause without the explanation of how it is known. Absent if it has none. */
   readonly summary?: string;
-  /** The nodes that the cause names, if it is about their health, their soak or their hooks. */
+  /** The nodes that the cause names, if it is about their health, soak, wave or hooks. */
   readonly nodes?: readonly string[];
   /** Set if the workload in `action` blocks the version. */
   readonly workload?: {

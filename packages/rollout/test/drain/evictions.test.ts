@@ -244,7 +244,7 @@ describe('a deadlock', () => {
     },
     {
       rule: 'does not exist for lack of nodes if the drain has a limit',
-      facts: { hasLimit: () => true },
+      facts: { hasDeletionLimit: () => true },
       expected: false,
     },
     {
@@ -258,7 +258,7 @@ describe('a deadlock', () => {
         ...running,
         nodes: [drainedNode()],
         pods: twoReplicas(localDisk),
-        hasLimit: () => true,
+        hasDeletionLimit: () => true,
       },
       expected: true,
     },

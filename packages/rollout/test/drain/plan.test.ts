@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import type { DrainFacts, EvictionAnswer } from '../../src/drain/plan-types.js';
+import type { DrainStepInput, EvictionAnswer } from '../../src/drain/plan-types.js';
 import { planDrain } from '../../src/drain/plan.js';
 import { isLeftForLast } from '../../src/drain/pod-step.js';
 
@@ -37,8 +37,8 @@ const timedOut = { force: 'deadline' } as const;
 const noTime = { time: undefined };
 const zeroTimeout = { ...timedOut, time: { since: at(0), timeoutMilliseconds: 0 } };
 
-interface Facts extends Partial<Omit<DrainFacts, 'time'>> {
-  readonly time?: DrainFacts['time'] | undefined;
+interface Facts extends Partial<Omit<DrainStepInput, 'time'>> {
+  readonly time?: DrainStepInput['time'] | undefined;
   readonly second?: number;
   /** The traits of the pod `web`. */
   readonly web?: Pod;

@@ -158,7 +158,7 @@ export function unplacedReplicaBlocker(
 ): Blocker | undefined {
   const { policy, disruptions } = rollout;
   const mayDeletePods =
-    policy.onDrainTimeout === 'force' || disruptions.facts.hasLimit?.(member.name) === true;
+    policy.onDrainTimeout === 'force' || disruptions.facts.hasDeletionLimit?.(member.name) === true;
   if (mayDeletePods) return undefined;
 
   for (const eviction of disruptions.on(member.name)) {

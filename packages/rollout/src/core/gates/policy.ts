@@ -90,6 +90,9 @@ export function canaryUnavailable(observation: Observation): Blocker | undefined
   return derivedBlocker('CANARY_UNHEALTHY', `canary ${blocker.cause}`, blocker);
 }
 
+/** A message names at most this many nodes. */
+const maximumNames = 3;
+
 /** Blocks the next wave until no node of the current one is being updated. */
 export function waveUpdating(observation: Observation): Blocker | undefined {
   const { context, progress } = observation;
@@ -100,9 +103,10 @@ export function waveUpdating(observation: Observation): Blocker | undefined {
     .filter((name) => context.nodeNamed(name)?.state === 'updating');
   if (updating.length === 0) return undefined;
 
+  const cause = `waiting for the current wave: ${listed(updating, maximumNames)}`;
+  const about = { nodes: updating.slice(0, maximumNames) };
   return (
-    findUnreleasedSlotAmong(observation, updating) ??
-    blocked('WAVE_UPDATING', `waiting for the current wave: ${listed(updating, 3)}`)
+    findUnreleasedSlotAmong(observation, updating) ?? blocked('WAVE_UPDATING', cause, { about })
   );
 }
 

@@ -91,7 +91,8 @@ export function stabilizingWorkload(observation: Observation): Blocker | undefin
     const until = timestamp(stableAt);
     const cause = `on updated node ${workload.nodes[0]}, ${workloadTitle(workload)} has only just stopped failing`;
     const help = `the rollout goes on at ${formatTime(until)} if that lasts`;
-    return blocked('PODS_NOT_STARTING', cause, { help, until });
+    const about = { nodes: workload.nodes.slice(0, 1) };
+    return blocked('PODS_NOT_STARTING', cause, { help, until, about });
   }
   return undefined;
 }

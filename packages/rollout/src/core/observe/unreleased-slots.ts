@@ -163,7 +163,7 @@ export function unreleasedSlotBlocker(
 ): Blocker<UnreleasedSlot['code']> {
   const { code, until } = slot;
   const cause = `${name} ${slot.cause}`;
-  const about = { nodes: [name], ...(slot.awaitsFirstResult && { awaitsFirstResult: true }) };
+  const about = summarizeSlot(name, slot);
 
   // Only a node that has failed has no deadline. A node that is starting has not failed.
   if (until === undefined) {
@@ -176,6 +176,10 @@ export function unreleasedSlotBlocker(
   }
   const help = `it counts as unavailable, and as failed from ${formatTime(until)}`;
   return blocked(code, cause, { help, until, about });
+}
+
+export function summarizeSlot(name: string, slot: UnreleasedSlot): Blocker['about'] {
+  return { nodes: [name], ...(slot.awaitsFirstResult && { awaitsFirstResult: true }) };
 }
 
 function adviseOnFailedNode(name: string, { code, isAbsent, isCheck }: UnreleasedSlot) {

@@ -8,6 +8,7 @@ import { automaticNodes, awaitsVersion, type RolloutNode } from '../node.js';
 import { belongsToNode } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
 import { type Health, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
+import { summarizeSlot } from '../observe/unreleased-slots.js';
 import { probesAfter } from '../observe/unreleased-slots.js';
 import type { Finding } from '../observe/workload-health.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -91,8 +92,8 @@ export function unhealthyCanaryBlocker(
     const slot = unreleasedSlots.get(name);
     if (slot !== undefined) {
       const cause = `canary ${name} ${slot.cause}`;
-      if (slot.isStarting) return blocked('CANARY_UNHEALTHY', cause, { shownAs: 'STARTING' });
-      return blocked('CANARY_UNHEALTHY', cause, { help });
+      const outlook = slot.isStarting ? { shownAs: 'STARTING' as const } : { help };
+      return blocked('CANARY_UNHEALTHY', cause, { ...outlook, about: summarizeSlot(name, slot) });
     }
 
     const member = context.nodeNamed(name);
@@ -104,7 +105,8 @@ export function unhealthyCanaryBlocker(
 
     const problem = describeCordonOrFailedCheck(context, member, track);
     if (problem !== undefined) {
-      return blocked('CANARY_UNHEALTHY', `canary ${name} is unhealthy: ${problem}`, { help });
+      const cause = `canary ${name} is unhealthy: ${problem}`;
+      return blocked('CANARY_UNHEALTHY', cause, { help, about: { nodes: [name] } });
     }
   }
   return undefined;
