@@ -20,8 +20,8 @@ import type {
 } from '@gardener-inplace/rollout';
 import { findAwaitedDrains } from '@gardener-inplace/rollout/internal';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
+import { isLabel } from './labels.js';
 import { createManualPool } from './manual-pool.js';
-import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
 import { createUnusedMarks } from './unused-marks.js';
 

@@ -19,9 +19,10 @@ import {
 import { getIfExists } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { deletionWarnings, namespaceWarnings, workOf } from '../loop/pool-status.js';
+import { ChangeFilter } from './change-filter.js';
 import { createPassSchedule, pollMilliseconds } from './pass-schedule.js';
 import type { NodePoolKind, NodePoolPlan, PassFacts, PlannerResult } from './pool-kind.js';
-import { createNodePoolReader, type NodePoolObjects } from './reader.js';
+import { type NodePoolObjects, NodePoolReader } from './reader.js';
 
 interface DriverOptions<PoolPlan, Snapshot> extends Required<
   Pick<LoopDriver, 'onStep' | 'onFailure'>
@@ -69,7 +70,8 @@ export function createNodePoolDriver<PoolPlan extends NodePoolPlan, Snapshot>(
   options: DriverOptions<PoolPlan, Snapshot>,
 ): LoopDriver {
   const { isFinal } = options;
-  const reader = createNodePoolReader(loop, kind);
+  const changes = new ChangeFilter(kind.labels);
+  const reader = new NodePoolReader(loop, kind, changes);
   const schedule = createPassSchedule<PoolPlan>(loop.clock);
   let isStarted = false;
   let lastLease: KubeObject | undefined;
@@ -98,7 +100,7 @@ export function createNodePoolDriver<PoolPlan extends NodePoolPlan, Snapshot>(
     }
     schedule.forget();
 
-    const cached = reader.cached(polled);
+    const cached = reader.withCachedObjects(polled);
     // `pass.facts()` takes the time, and must do so before the live pods are read. Otherwise a
     // suspend in between would count as time in which those pods were healthy, and shorten a soak.
     const facts = {
@@ -106,7 +108,7 @@ export function createNodePoolDriver<PoolPlan extends NodePoolPlan, Snapshot>(
       replicas: pass.replicas,
       isFirst: schedule.isFirst(),
       isAfterGap,
-      otherNodes: reader.otherNodes,
+      otherNodes: () => reader.otherNodes(),
     };
     const input = { cached, facts, polledVersion, signal: pass.signal };
     return isStarted ? planForWrites(input) : planForStart(input);
@@ -185,7 +187,7 @@ export function createNodePoolDriver<PoolPlan extends NodePoolPlan, Snapshot>(
     if (lacksRequiredStep) return undefined;
 
     schedule.noteApplied();
-    if (plan.poolStatus.state === 'done') reader.ignoreWorkloads();
+    if (plan.poolStatus.state === 'done') changes.followOnlyMembers();
     options.onApplied(plan, snapshot);
     if (isRefused) return undefined;
 
@@ -236,9 +238,9 @@ export function createNodePoolDriver<PoolPlan extends NodePoolPlan, Snapshot>(
   }
 
   return {
-    poolsOfNode: (node) => reader.poolsOfNode(node),
-    poolsOfPod: (pod) => reader.poolsOfPod(pod),
-    poolsOfBudget: (budget) => reader.poolsOfBudget(budget),
+    poolsOfNode: (node) => (changes.matchesNode(node) ? [kind.pool] : []),
+    poolsOfPod: (pod) => (changes.matchesPod(pod) ? [kind.pool] : []),
+    poolsOfBudget: (budget) => (changes.matchesBudget(budget) ? [kind.pool] : []),
     plan: (_pool, pass) => beginPass(pass),
     interrupted(_pool, { blocker }) {
       options.onInterrupted(blocker.cause);

@@ -23,9 +23,10 @@ import {
 import type { Step } from '../loop/driver.js';
 import { isRolloutOver } from '../loop/pool-status.js';
 import type { CompetingTargets } from './competing-targets.js';
+import { hasLabels } from './labels.js';
 import type { NodeRolloutOptions } from './node-rollout-options.js';
 import type { NodePoolKind, PassFacts, PlannerResult } from './pool-kind.js';
-import { hasLabels, lastOfEachName, type NodePoolObjects } from './reader.js';
+import { lastOfEachName, type NodePoolObjects } from './reader.js';
 
 type LeaseAddress = NodeRolloutOptions['lease'];
 

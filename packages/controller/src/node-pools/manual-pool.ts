@@ -117,6 +117,7 @@ export function createManualPool(
     policy,
     labels: { [marks.pool]: pool },
     lease: conductorLease(pool),
+    followsDepartedNodes: false,
     storedIn: (lease) => ({ lease }),
     plan: planPool,
   };

@@ -12,7 +12,7 @@ import type {
 import { policySchema } from '@gardener-inplace/rollout/policy';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import type { ConductorOptions } from './conductor.js';
-import { isLabel } from './reader.js';
+import { isLabel } from './labels.js';
 
 type GateFacts = Parameters<Gate>[1];
 
