@@ -10,23 +10,6 @@ const resyncMilliseconds = 30_000;
 /** After this long without an applied plan, a canary may have failed without being seen. */
 const gapMilliseconds = 45_000;
 
-export interface PassSchedule<PoolPlan> {
-  /** Whether no plan has been applied yet. */
-  isFirst(): boolean;
-  /** Whether so much time has passed without an applied plan that a change may have been missed. */
-  isAfterGap(): boolean;
-  /** Notes that a plan was applied just now. */
-  noteApplied(): void;
-  /** Keeps an applied plan for later passes. Returns the milliseconds until the next pass. */
-  keep(plan: PoolPlan, validity: Validity): number;
-  /** Returns the kept plan, unless it has expired or was made from other polled inputs. */
-  keptPlan(polledVersion: string): KeptPlan<PoolPlan> | undefined;
-  /** Returns the milliseconds until the next poll, or until the plan expires if that is sooner. */
-  delayUntilNextPass(kept: KeptPlan<PoolPlan>): number;
-  /** Drops the kept plan. */
-  forget(): void;
-}
-
 /** What decides for how long a plan may be kept. */
 interface Validity extends Pick<PassFacts, 'unwritable'> {
   /** Changes with the Lease, the ConfigMap `shoot-info` and the pool's settings. */
@@ -43,45 +26,51 @@ interface KeptPlan<PoolPlan> {
 }
 
 /**
- * Creates the schedule of one pool. A plan expires by the planner's clock, because the planner
- * names the time. A gap is measured by the system's wall clock instead, because that clock keeps
- * running while a laptop sleeps.
+ * A plan expires by the planner's clock, because the planner names the time. A gap is measured by
+ * the system's wall clock instead, because that clock keeps running while a laptop sleeps.
  */
-export function createPassSchedule<PoolPlan>(plannerClock: Clock): PassSchedule<PoolPlan> {
-  let lastAppliedAt: number | undefined;
-  let kept: KeptPlan<PoolPlan> | undefined;
+export class PassSchedule<PoolPlan> {
+  /** In milliseconds since 1970, by the system's clock. */
+  private lastAppliedAt: number | undefined;
+  private kept: KeptPlan<PoolPlan> | undefined;
 
-  function keep(plan: PoolPlan, validity: Validity): number {
-    const expiresAt = Math.min(
-      plannerClock.now() + choosePlanLifetime(validity),
-      validity.requeueAt,
-    );
-    kept = { plan, polledVersion: validity.polledVersion, expiresAt };
-    return delayUntilNextPass(kept);
+  constructor(private readonly plannerClock: Clock) {}
+
+  /** Keeps an applied plan for later passes. Returns the milliseconds until the next pass. */
+  keep(plan: PoolPlan, validity: Validity): number {
+    const endOfLifetime = this.plannerClock.now() + choosePlanLifetime(validity);
+    const expiresAt = Math.min(endOfLifetime, validity.requeueAt);
+    this.kept = { plan, polledVersion: validity.polledVersion, expiresAt };
+    return this.delayUntilNextPass(this.kept);
   }
 
-  function keptPlan(polledVersion: string): KeptPlan<PoolPlan> | undefined {
-    if (kept?.polledVersion !== polledVersion) return undefined;
-    return plannerClock.now() < kept.expiresAt ? kept : undefined;
+  /** Returns the kept plan, unless it has expired or was made from other polled inputs. */
+  keptPlan(polledVersion: string): KeptPlan<PoolPlan> | undefined {
+    if (this.kept?.polledVersion !== polledVersion) return undefined;
+    return this.plannerClock.now() < this.kept.expiresAt ? this.kept : undefined;
   }
 
-  function delayUntilNextPass({ expiresAt }: KeptPlan<PoolPlan>): number {
-    return Math.min(pollMilliseconds, expiresAt - plannerClock.now());
+  dropKeptPlan(): void {
+    this.kept = undefined;
   }
 
-  return {
-    isFirst: () => lastAppliedAt === undefined,
-    isAfterGap: () => systemClock.now() - (lastAppliedAt ?? 0) >= gapMilliseconds,
-    noteApplied() {
-      lastAppliedAt = systemClock.now();
-    },
-    keep,
-    keptPlan,
-    delayUntilNextPass,
-    forget() {
-      kept = undefined;
-    },
-  };
+  /** Returns the milliseconds until the next poll, or until the plan expires if that is sooner. */
+  delayUntilNextPass({ expiresAt }: KeptPlan<PoolPlan>): number {
+    return Math.min(pollMilliseconds, expiresAt - this.plannerClock.now());
+  }
+
+  noteApplied(): void {
+    this.lastAppliedAt = systemClock.now();
+  }
+
+  hasAppliedPlan(): boolean {
+    return this.lastAppliedAt !== undefined;
+  }
+
+  /** Whether so much time has passed without an applied plan that a change may have been missed. */
+  isAfterGap(): boolean {
+    return systemClock.now() - (this.lastAppliedAt ?? 0) >= gapMilliseconds;
+  }
 }
 
 /**
