@@ -23,7 +23,7 @@ import { PassSchedule, pollMilliseconds } from './pass-schedule.js';
 import type { NodePoolKind, NodePoolPlan, PassFacts, PlannerResult } from './pool-kind.js';
 import { type NodePoolObjects, NodePoolReader } from './reader.js';
 
-interface DriverOptions<PoolPlan, Snapshot> extends Required<
+export interface DriverOptions<PoolPlan, Snapshot> extends Required<
   Pick<LoopDriver, 'onStep' | 'onFailure'>
 > {
   /** Whether the caller wants the run to end with this plan. It may be asked more than once. */

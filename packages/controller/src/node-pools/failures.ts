@@ -4,8 +4,9 @@ import { redact } from '@gardener-inplace/api/internal';
 import { type Clock, type KubeError, StartError } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
 import type { Step } from '../loop/driver.js';
-import { createOutage, isRetriable, outageMilliseconds } from '../loop/outage.js';
+import { createOutage, isRetriable, type Outage, outageMilliseconds } from '../loop/outage.js';
 import type { Refusal } from '../loop/perform.js';
+import type { RunEnding } from './run-ending.js';
 
 /**
  * For how long the creation of a Lease that never existed may be denied. The time is short, because
@@ -23,49 +24,82 @@ interface FailureOptions {
   readonly clock: Clock;
   /** A dry run retries nothing. */
   readonly isDryRun: boolean;
-  /** Aborts when the run ends. */
-  readonly stopping: AbortSignal;
+  readonly ending: Pick<RunEnding<unknown>, 'signal' | 'endWithError'>;
   /** While this returns true, an outage may last any time. */
   readonly isBusy: () => boolean;
   readonly onWarning: (text: string) => void;
-  readonly endWithError: (error: unknown) => void;
 }
 
-interface FailureHandler {
-  /** Why the program is not ready. Undefined if it is. */
-  whyNotReady(): string | undefined;
-  /** Call it when a plan is applied, or when this replica stands by. */
-  onPassed(): void;
-  /** Call it when a read has shown that the Lease exists. */
-  onLeaseSeen(): void;
-  /** Call it after each step that was sent. */
-  onStep(this: void, step: Step, refusal: Refusal | undefined): void;
-  /** Call it when a pass or a list has failed. */
-  onFailure(error: unknown): void;
-  /** Starts the time of an outage again, because other requests make progress. */
-  endOutage(): void;
-}
-
-export function createFailureHandler(options: FailureOptions): FailureHandler {
-  const { pool, clock, isDryRun, onWarning, endWithError } = options;
-  const outage = createOutage(clock);
+export class FailureHandler {
+  private readonly outage: Outage;
   /** The time for which only the creation of the Lease has been denied. */
-  const deniedCreation = createOutage(clock);
-  let conflictsInARow = 0;
-  let hasSeenLease = false;
-  let whyNotReady: string | undefined = 'the pool has not been read yet';
+  private readonly deniedCreation: Outage;
+  private leaseConflictsInARow = 0;
+  /** Tells a Lease that was deleted from one that never existed. */
+  private hasSeenLease = false;
+  /** Whether the loop has reported a read that keeps failing, and no pass has succeeded since. */
+  private isInterrupted = false;
+  private notReadyReason: string | undefined = 'the pool has not been read yet';
 
-  function onStep(step: Step, refusal: Refusal | undefined): void {
+  constructor(private readonly options: FailureOptions) {
+    this.outage = createOutage(options.clock);
+    this.deniedCreation = createOutage(options.clock);
+  }
+
+  /** Call it when a pass or a list has failed. */
+  onFailure(error: unknown): void {
+    this.deniedCreation.end();
+    if (!isRetriable(error)) return this.options.ending.endWithError(error);
+    this.waitOut(error, error.message, `a request failed (${error.reason})`);
+  }
+
+  /** Call it after each step that was sent. */
+  onStep(step: Step, refusal: Refusal | undefined): void {
     if (refusal !== undefined) {
-      onRefused(step, refusal);
+      this.onRefused(step, refusal);
     } else if (step.isRecord) {
-      hasSeenLease = true;
-      conflictsInARow = 0;
+      this.hasSeenLease = true;
+      this.leaseConflictsInARow = 0;
     }
   }
 
-  function onRefused(step: Step, { write, error, isConflictOrGone }: Refusal): void {
-    if (isDryRun) return endWithError(error);
+  /** Call it whenever the loop reports a read that keeps failing. It warns only the first time. */
+  onInterrupted(cause: string): void {
+    const { onWarning } = this.options;
+    if (!this.isInterrupted) onWarning(cause);
+    this.isInterrupted = true;
+  }
+
+  /** Call it when a plan is applied, or when this replica stands by. */
+  onPassSucceeded(): void {
+    this.outage.end();
+    this.leaseConflictsInARow = 0;
+    this.isInterrupted = false;
+    this.notReadyReason = undefined;
+  }
+
+  /** Call it when a read has shown that the Lease exists. */
+  onLeaseSeen(): void {
+    this.hasSeenLease = true;
+  }
+
+  /** Call it when the first lists make progress. Failures between their pages are no outage. */
+  onListProgress(): void {
+    this.outage.end();
+  }
+
+  /** Returns undefined if the program is ready. */
+  whyNotReady(): string | undefined {
+    return this.notReadyReason;
+  }
+
+  hasFailingRead(): boolean {
+    return this.isInterrupted;
+  }
+
+  private onRefused(step: Step, { write, error, isConflictOrGone }: Refusal): void {
+    const { isDryRun, ending, onWarning } = this.options;
+    if (isDryRun) return ending.endWithError(error);
     if (error === undefined) return;
 
     // The loop goes on without a node that refuses every write, so a warning is enough.
@@ -75,62 +109,44 @@ export function createFailureHandler(options: FailureOptions): FailureHandler {
       return;
     }
 
-    if (isConflictOrGone) onLeaseConflict(write, error);
-    else if (write.verb === 'create' && error.code === 403) onCreationDenied(write, error);
-    else onFailure(error);
+    if (isConflictOrGone) this.onLeaseConflict(write, error);
+    else if (write.verb === 'create' && error.code === 403) this.onCreationDenied(write, error);
+    else this.onFailure(error);
   }
 
-  function onLeaseConflict(write: Write, error: KubeError): void {
-    conflictsInARow += 1;
-    if (conflictsInARow <= toleratedConflicts) return;
+  private onLeaseConflict(write: Write, error: KubeError): void {
+    this.leaseConflictsInARow += 1;
+    if (this.leaseConflictsInARow <= toleratedConflicts) return;
 
     const why = `${describeLease(write)} changes faster than it can be written to`;
-    waitOut(error, `${why}; stop what keeps rewriting it`, why);
+    this.waitOut(error, `${why}; stop what keeps rewriting it`, why);
   }
 
-  function onCreationDenied(write: Write, error: KubeError): void {
-    const state = hasSeenLease ? 'is gone' : 'does not exist';
+  private onCreationDenied(write: Write, error: KubeError): void {
+    const { pool, ending } = this.options;
+    const state = this.hasSeenLease ? 'is gone' : 'does not exist';
     const why = `${describeLease(write)} ${state} and may not be created`;
     const detail = `${why} (${error.message})`;
     const help = explainLeaseCreation(write);
     const leaseMissing = new StartError('LEASE_MISSING', { where: `pool ${pool}`, detail, help });
 
-    const wasNeverAllowed = !hasSeenLease && deniedCreation.failed() >= deniedCreationMilliseconds;
-    if (wasNeverAllowed) endWithError(leaseMissing);
-    else waitOut(leaseMissing, `${detail}; ${help}`, why);
-  }
-
-  function onFailure(error: unknown): void {
-    deniedCreation.end();
-    if (isRetriable(error)) waitOut(error, error.message, `a request failed (${error.reason})`);
-    else endWithError(error);
+    const wasNeverAllowed =
+      !this.hasSeenLease && this.deniedCreation.failed() >= deniedCreationMilliseconds;
+    if (wasNeverAllowed) ending.endWithError(leaseMissing);
+    else this.waitOut(leaseMissing, `${detail}; ${help}`, why);
   }
 
   /** Warns and lets the loop retry, or ends the run if the outage has lasted too long. */
-  function waitOut(error: KubeError | StartError, warning: string, why: string): void {
+  private waitOut(error: KubeError | StartError, warning: string, notReadyReason: string): void {
+    const { isDryRun, ending, isBusy, onWarning } = this.options;
     // A running update may be the cause of the outage, as on the only control plane node.
-    if (options.isBusy()) outage.end();
+    if (isBusy()) this.outage.end();
 
-    const mayRetry = !options.stopping.aborted && !isDryRun;
-    if (!mayRetry || outage.failed() >= outageMilliseconds) return endWithError(error);
-    whyNotReady = why;
+    const mayRetry = !ending.signal.aborted && !isDryRun;
+    if (!mayRetry || this.outage.failed() >= outageMilliseconds) return ending.endWithError(error);
+    this.notReadyReason = notReadyReason;
     onWarning(`${redact(warning)}; retrying`);
   }
-
-  return {
-    whyNotReady: () => whyNotReady,
-    onPassed() {
-      outage.end();
-      whyNotReady = undefined;
-      conflictsInARow = 0;
-    },
-    onLeaseSeen() {
-      hasSeenLease = true;
-    },
-    onStep,
-    onFailure,
-    endOutage: () => outage.end(),
-  };
 }
 
 const describeLease = ({ object }: Write): string => `the Lease ${object.namespace}/${object.name}`;

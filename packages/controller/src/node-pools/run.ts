@@ -6,19 +6,22 @@ import {
   type EventRecorder,
   type KubeClient,
   type Metrics,
-  type Resource,
   silentLogger,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import type { NodeObjects } from '@gardener-inplace/rollout';
+import type { NodeObjects, PoolPolicy } from '@gardener-inplace/rollout';
 import { createDrainCheckPodReader } from '../loop/cached-objects.js';
+import type { ClusterCaches } from '../loop/cluster-caches.js';
 import { createLoop, type LoopOptions } from '../loop/loop.js';
 import { isListing } from '../loop/outage.js';
 import { deletionWarnings, namespaceWarnings } from '../loop/pool-status.js';
-import { createNodePoolDriver } from './driver.js';
-import { createFailureHandler } from './failures.js';
+import { withCompleteWrites } from './complete-writes.js';
+import { createNodePoolDriver, type DriverOptions } from './driver.js';
+import { FailureHandler } from './failures.js';
 import type { NodePoolKind, NodePoolPlan } from './pool-kind.js';
 import { drainCheckObjects } from './reader.js';
+import { RunEnding } from './run-ending.js';
+import { createNewWarningFilter } from './warnings.js';
 
 type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
 
@@ -43,7 +46,16 @@ interface NodePoolOptions<PoolPlan extends NodePoolPlan, Snapshot> extends NonNu
   readonly isBusy?: (() => boolean) | undefined;
 }
 
-type Ending<PoolPlan> = { readonly plan: PoolPlan } | { readonly error: unknown };
+/** The parts of a run that the loop and its driver report to. */
+interface Run<PoolPlan extends NodePoolPlan, Snapshot> {
+  readonly options: NodePoolOptions<PoolPlan, Snapshot>;
+  readonly policy: PoolPolicy;
+  readonly clock: Clock;
+  readonly onWarning: (text: string) => void;
+  readonly ending: RunEnding<PoolPlan>;
+  readonly failures: FailureHandler;
+  readonly liveness: Liveness;
+}
 
 /** Changes come in bursts, so a pass waits this long to handle them all at once. */
 const settleMilliseconds = 250;
@@ -59,163 +71,131 @@ export async function runNodePool<PoolPlan extends NodePoolPlan, Snapshot>(
   options: NodePoolOptions<PoolPlan, Snapshot>,
   signal: AbortSignal,
 ): Promise<PoolPlan | undefined> {
-  const {
-    dryRun,
-    clock = systemClock,
-    metrics,
-    allowCommands,
-    describeTarget,
-    onWarning = () => undefined,
-  } = options;
+  const { clock = systemClock, onWarning = () => undefined } = options;
   for (const warning of deletionWarnings(kind.policy)) onWarning(warning);
 
-  const stopping = new AbortController();
-  const stop = (): void => stopping.abort();
-  let ending: Ending<PoolPlan> | undefined;
-  function endWith(outcome: Ending<PoolPlan>): void {
-    // The caller's signal makes running requests fail, and those errors do not count.
-    if ('plan' in outcome || !signal.aborted) ending ??= outcome;
-    stop();
-  }
-
-  const failures = createFailureHandler({
+  const ending = new RunEnding<PoolPlan>(signal);
+  const liveness = new Liveness(clock);
+  const failures = new FailureHandler({
     pool: kind.pool,
     clock,
-    isDryRun: dryRun !== undefined,
-    stopping: stopping.signal,
+    isDryRun: options.dryRun !== undefined,
+    ending,
     isBusy: () => options.isBusy?.() ?? false,
     onWarning,
-    endWithError: (error) => endWith({ error }),
   });
-  let hasWarnedOfFailingRead = false;
-  function onPassed(): void {
-    failures.onPassed();
-    hasWarnedOfFailingRead = false;
+  const run = { options, policy: kind.policy, clock, onWarning, ending, failures, liveness };
+
+  const loop = createLoop(buildLoopOptions(run, signal));
+  const driver = createNodePoolDriver(loop, kind, buildDriverOptions(run, loop.caches));
+  loop.enqueue(kind.pool);
+  options.onWatching?.({ live: () => liveness.whyNotLive(), ready: () => failures.whyNotReady() });
+
+  const stop = (): void => ending.stop();
+  signal.addEventListener('abort', stop);
+  try {
+    if (!signal.aborted) await loop.run(driver, ending.signal, ending.signal);
+  } finally {
+    signal.removeEventListener('abort', stop);
+    liveness.onLoopEnded();
   }
+  return ending.planOrThrow();
+}
 
-  // The loop calls this outside a reconcile, where an error would end the process.
-  const onAnswer: typeof options.onAnswer = (...args) => {
-    try {
-      options.onAnswer?.(...args);
-    } catch (error) {
-      endWith({ error });
-    }
-  };
-
-  let lastPassAt: number | undefined;
-  const loop = createLoop({
-    target: withCompleteWrites(options.target, dryRun),
+function buildLoopOptions<PoolPlan extends NodePoolPlan, Snapshot>(
+  { options, clock, onWarning, ending, failures, liveness }: Run<PoolPlan, Snapshot>,
+  callerSignal: AbortSignal,
+): LoopOptions {
+  return {
+    target: withCompleteWrites(options.target, options.dryRun),
     readPod: createDrainCheckPodReader(),
     log: silentLogger,
     clock,
-    metrics,
-    recorder: dryRun === undefined ? options.recorder : undefined,
+    metrics: options.metrics,
+    recorder: options.dryRun === undefined ? options.recorder : undefined,
     settleMilliseconds,
     calling: {
-      allowCommands,
-      describeTarget,
-      onAnswer,
-      ending: { interrupted: signal, onWarning },
+      allowCommands: options.allowCommands,
+      describeTarget: options.describeTarget,
+      // The loop calls this outside a reconcile, where an error would end the process.
+      onAnswer(...args) {
+        try {
+          options.onAnswer?.(...args);
+        } catch (error) {
+          ending.endWithError(error);
+        }
+      },
+      ending: { interrupted: callerSignal, onWarning },
     },
     // The failure handler decides when to stop waiting, by the length of the outage.
     syncTimeoutMilliseconds: Infinity,
     onRefused: (what, loss) => onWarning(`may not list ${what}, so ${loss}`),
-    isStatusFinal: () => ending !== undefined && ('plan' in ending || hasWarnedOfFailingRead),
-    onReconciled: () => {
-      lastPassAt = clock.monotonic();
-    },
-  });
-  const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(loop.caches, nodes);
+    isStatusFinal: () =>
+      ending.hasEndedWith('plan') || (ending.hasEndedWith('error') && failures.hasFailingRead()),
+    onReconciled: () => liveness.onPassEnded(),
+  };
+}
 
-  let lastNamespaceWarnings: readonly string[] = [];
-  function warnOfNamespaces(): void {
-    const previous = lastNamespaceWarnings;
-    lastNamespaceWarnings = namespaceWarnings(loop.caches, kind.policy);
-    for (const warning of lastNamespaceWarnings) {
-      if (!previous.includes(warning)) onWarning(warning);
-    }
-  }
-
-  const driver = createNodePoolDriver(loop, kind, {
+function buildDriverOptions<PoolPlan extends NodePoolPlan, Snapshot>(
+  { options, policy, onWarning, ending, failures }: Run<PoolPlan, Snapshot>,
+  caches: ClusterCaches,
+): DriverOptions<PoolPlan, Snapshot> {
+  const isDryRun = options.dryRun !== undefined;
+  const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(caches, nodes);
+  const warnIfNew = createNewWarningFilter(onWarning);
+  return {
     isFinal: options.isFinal ?? (() => false),
-    isDryRun: dryRun !== undefined,
+    isDryRun,
     onStart(plan) {
       // A user must see these warnings before confirming the rollout.
-      warnOfNamespaces();
+      warnIfNew(namespaceWarnings(caches, policy));
       return options.onStart?.(plan, objectsOf);
     },
     onPlan(plan, { lease }) {
       if (lease !== undefined) failures.onLeaseSeen();
-      warnOfNamespaces();
+      warnIfNew(namespaceWarnings(caches, policy));
       options.onPlan?.(plan, objectsOf);
     },
-    onStep: failures.onStep,
+    onStep: (step, refusal) => failures.onStep(step, refusal),
     onApplied(plan, snapshot) {
-      onPassed();
+      failures.onPassSucceeded();
       options.onApplied?.(plan, snapshot);
-      if (dryRun !== undefined) endWith({ plan });
+      if (isDryRun) ending.endWithPlan(plan);
     },
-    onFinal: (plan) => endWith({ plan }),
-    onStandBy: onPassed,
-    onInterrupted(cause) {
-      if (!hasWarnedOfFailingRead) onWarning(cause);
-      hasWarnedOfFailingRead = true;
-    },
+    onFinal: (plan) => ending.endWithPlan(plan),
+    onStandBy: () => failures.onPassSucceeded(),
+    onInterrupted: (cause) => failures.onInterrupted(cause),
     onFailure(error, source) {
-      const isStillListing =
-        source === 'first-list' && isListing(Object.values({ ...loop.caches }));
-      if (isStillListing) failures.endOutage();
+      const isStillListing = source === 'first-list' && isListing(Object.values({ ...caches }));
+      if (isStillListing) failures.onListProgress();
       // One broken watch is routine. If it stays broken, the next pass fails.
       if (source !== 'watch') failures.onFailure(error);
     },
-  });
-  loop.enqueue(kind.pool);
-
-  // The first lists of a large cluster may take longer than any limit, so the time counts from the
-  // first pass.
-  const isStuck = (): boolean =>
-    lastPassAt !== undefined && clock.monotonic() - lastPassAt > stuckMilliseconds;
-  options.onWatching?.({
-    live: () => (isStuck() ? 'no reconcile has finished for 10 minutes' : undefined),
-    ready: () => failures.whyNotReady(),
-  });
-
-  signal.addEventListener('abort', stop);
-  try {
-    if (!signal.aborted) await loop.run(driver, stopping.signal, stopping.signal);
-  } finally {
-    signal.removeEventListener('abort', stop);
-    // The caller may now wait for its updates, and must not be restarted for that.
-    lastPassAt = undefined;
-  }
-
-  if (ending !== undefined && 'error' in ending) throw ending.error;
-  return ending?.plan;
+  };
 }
 
-/** An access review is sent with `create`, but it is a question and stores nothing. */
-const isReview = ({ group }: Resource): boolean => group === 'authorization.k8s.io';
+/** Answers the liveness probe. */
+class Liveness {
+  /**
+   * In monotonic milliseconds. Undefined until the first pass has ended, because the first lists of
+   * a large cluster may take longer than any limit.
+   */
+  private lastPassAt: number | undefined;
 
-/**
- * Wraps a client so that its writes ignore their signals, and follow the mode of a dry run. A write
- * that is aborted on its way might be applied without being reported. Evictions keep their signals,
- * because they are not reported and may hang.
- */
-function withCompleteWrites(client: KubeClient, mode: 'client' | 'server' | undefined): KubeClient {
-  const dryRun = mode === 'server';
-  const skippedWrite = mode === 'client' ? Promise.resolve({} as never) : undefined;
-  return {
-    ...client,
-    create(resource, object, call) {
-      if (isReview(resource)) return client.create(resource, object, call);
-      return (
-        skippedWrite ?? client.create(resource, object, { ...call, signal: undefined, dryRun })
-      );
-    },
-    patch: (resource, object, patch, call) =>
-      skippedWrite ?? client.patch(resource, object, patch, { ...call, signal: undefined, dryRun }),
-    delete: (resource, object, call) =>
-      skippedWrite ?? client.delete(resource, object, { ...call, signal: undefined, dryRun }),
-    evict: (pod, call) => skippedWrite ?? client.evict(pod, { ...call, dryRun }),
-  };
+  constructor(private readonly clock: Clock) {}
+
+  whyNotLive(): string | undefined {
+    if (this.lastPassAt === undefined) return undefined;
+    const isStuck = this.clock.monotonic() - this.lastPassAt > stuckMilliseconds;
+    return isStuck ? 'no reconcile has finished for 10 minutes' : undefined;
+  }
+
+  onPassEnded(): void {
+    this.lastPassAt = this.clock.monotonic();
+  }
+
+  /** The caller may go on to wait for its updates, and must not be restarted for that. */
+  onLoopEnded(): void {
+    this.lastPassAt = undefined;
+  }
 }

@@ -1,4 +1,4 @@
-// Writes the warnings of `runNodeRollout` if the caller passes no `onWarning`.
+// Keeps the warnings of a node pool from repeating with every plan.
 import type { Clock } from '@gardener-inplace/kube-runtime';
 
 const warningRepeatMilliseconds = 5 * 60_000;
@@ -20,5 +20,17 @@ export function createStderrWarner(
     if (writtenAt.has(text)) return;
     writtenAt.set(text, now);
     process.stderr.write(`warning: pool ${pool}: ${text}\n`);
+  };
+}
+
+/** Creates a function that takes lists of warnings, and reports those not in the list before. */
+export function createNewWarningFilter(
+  onWarning: (text: string) => void,
+): (warnings: readonly string[]) => void {
+  let lastWarnings: readonly string[] = [];
+  return (warnings) => {
+    const newWarnings = warnings.filter((warning) => !lastWarnings.includes(warning));
+    lastWarnings = warnings;
+    for (const warning of newWarnings) onWarning(warning);
   };
 }
