@@ -2,12 +2,13 @@
 // when it ends.
 import { marks } from '@gardener-inplace/api';
 import { refuseMisspeltOptions, requireOptions } from '@gardener-inplace/api/internal';
-import type {
-  Check,
-  Clock,
-  EventRecorder,
-  KubeClient,
-  Metrics,
+import {
+  type Check,
+  type Clock,
+  type EventRecorder,
+  type KubeClient,
+  type Metrics,
+  systemClock,
 } from '@gardener-inplace/kube-runtime';
 import type {
   Call,
@@ -20,10 +21,11 @@ import type {
 } from '@gardener-inplace/rollout';
 import { findAwaitedDrains } from '@gardener-inplace/rollout/internal';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
+import { ConductorRights } from './conductor-rights.js';
 import { isLabel } from './labels.js';
 import { createManualPool } from './manual-pool.js';
 import { runNodePool } from './run.js';
-import { createUnusedMarks } from './unused-marks.js';
+import { UnusedMarks } from './unused-marks.js';
 
 /** The pool that `runConductor` rolls, when it ends, and where it reports. */
 export interface ConductorOptions {
@@ -132,14 +134,16 @@ export async function runConductor(
 ): Promise<ConductorPlan | undefined> {
   requireValidOptions(options);
 
-  const unusedMarks = createUnusedMarks(options);
+  const { target, pool, policy = {}, dryRun, clock = systemClock, onWrite, onWarning } = options;
+  const rights = new ConductorRights({ target, clock, dryRun, onWarning });
+  const unusedMarks = new UnusedMarks({ target, pool, dryRun, onWrite, onWarning });
   const onPlan: ConductorOptions['onPlan'] = (plan, objectsOf) => {
-    unusedMarks.begin();
+    unusedMarks.noteWritesBegin();
     options.onPlan?.(plan, objectsOf);
   };
   try {
     return await runNodePool(
-      createManualPool(options, unusedMarks),
+      createManualPool({ pool, policy, dryRun, onWrite, rights, unusedMarks }),
       { ...options, onPlan, isFinal: finalAfterDrains(options) },
       signal,
     );
@@ -148,7 +152,6 @@ export async function runConductor(
   }
 }
 
-/** @throws TypeError for the first mistake. */
 const optionNames: readonly (keyof ConductorOptions)[] = [
   'target',
   'pool',
@@ -169,6 +172,7 @@ const optionNames: readonly (keyof ConductorOptions)[] = [
   'onWarning',
 ];
 
+/** @throws TypeError for the first mistake. */
 function requireValidOptions(options: ConductorOptions): void {
   requireOptions('runConductor', options, ['target', 'pool']);
   refuseMisspeltOptions('runConductor', options, optionNames);

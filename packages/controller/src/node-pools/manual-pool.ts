@@ -18,16 +18,19 @@ import {
   runningPolicyWrites,
 } from '@gardener-inplace/rollout/internal';
 import type { Step } from '../loop/driver.js';
+import type { ConductorRights } from './conductor-rights.js';
 import type { NodePoolKind, PassFacts, PlannerResult } from './pool-kind.js';
 import type { NodePoolObjects } from './reader.js';
 import type { UnusedMarks } from './unused-marks.js';
 
-/** `ConductorOptions` describes these. */
-interface ManualPoolOptions {
+/** The options of `runConductor` that a plan needs, and what the conductor keeps between plans. */
+interface Conductor {
   readonly pool: string;
-  readonly policy?: PoolPolicy | undefined;
-  readonly dryRun?: 'client' | 'server' | undefined;
-  readonly onWrite?: ((write: ConductorWrite) => void) | undefined;
+  readonly policy: PoolPolicy;
+  readonly dryRun: 'client' | 'server' | undefined;
+  readonly onWrite: ((write: ConductorWrite) => void) | undefined;
+  readonly rights: ConductorRights;
+  readonly unusedMarks: UnusedMarks;
 }
 
 /** An eviction, or the check that a node is drained. */
@@ -47,71 +50,9 @@ const kindByPurpose: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> =
 };
 
 export function createManualPool(
-  { pool, policy = {}, dryRun, onWrite }: ManualPoolOptions,
-  unusedMarks: UnusedMarks,
+  conductor: Conductor,
 ): NodePoolKind<ConductorPlan, ConductorSnapshot> {
-  async function planPool(
-    objects: NodePoolObjects,
-    facts: PassFacts,
-  ): Promise<PlannerResult<ConductorPlan, ConductorSnapshot>> {
-    const replicas = await facts.replicas(objects);
-    // A conductor keeps running while its pool is scaled to zero. Among the nodes of other pools
-    // alone, the planner would take the pool's name for a mistake.
-    const hasMembers = objects.nodes.some(
-      ({ metadata }) => metadata?.labels?.[marks.pool] === pool,
-    );
-    const snapshot = {
-      ...objects,
-      nodes: hasMembers || objects.lease !== undefined ? objects.nodes : [],
-      pool,
-      isAfterGap: facts.isAfterGap,
-      unwritable: facts.unwritable,
-      answers: dryRun === undefined ? facts.answers : undefined,
-      replicas,
-      heartbeats: facts.heartbeats,
-      otherNodes: facts.otherNodes(),
-      isStagingDenied: unusedMarks.wasDenied('stage'),
-    };
-
-    // Without eviction responses, the planner selects nodes and does not drain them.
-    const mayDrain = await unusedMarks.mayDrain(facts.evictions);
-    const evictions = mayDrain ? facts.evictions : undefined;
-    const fullPlan = planConductor({ ...snapshot, evictions }, policy, facts.now);
-
-    const policyWrites = facts.isFirst ? runningPolicyWrites(snapshot, fullPlan, policy) : [];
-    const deniedPurposes = Object.keys(kindByPurpose).filter(unusedMarks.wasDenied);
-    const conductor = { policyWrites, deniedPurposes };
-    const { plan, writes } = chooseConductorWrites(fullPlan, conductor, facts.now);
-    unusedMarks.note(snapshot, plan);
-
-    return {
-      plan,
-      snapshot,
-      steps: writes.map(buildStep),
-      requeueAt: plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt),
-      reporting: { stored: () => readStoredRollout(objects.lease), isReleasedByOthers: true },
-    };
-  }
-
-  function buildStep(write: ConductorWrite | DrainWrite): Step {
-    const step = {
-      subject: `${write.resource.kind}/${write.object.name}`,
-      writes: [write],
-      // The pool's limit holds only if the conductor stops at its first failed write.
-      isRequired: write.verb !== 'evict',
-    };
-    if (write.purpose === 'drain') {
-      return { ...step, kind: 'drain', why: 'the node must be empty before it is selected' };
-    }
-    return {
-      ...step,
-      ...describeWrite(write, pool),
-      isRecord: write.purpose === 'record',
-      onApplied: () => onWrite?.(write),
-      isDroppedAfter: (refusal) => unusedMarks.isDenied(write, refusal),
-    };
-  }
-
+  const { pool, policy } = conductor;
   return {
     pool,
     policy,
@@ -119,7 +60,78 @@ export function createManualPool(
     lease: conductorLease(pool),
     followsDepartedNodes: false,
     storedIn: (lease) => ({ lease }),
-    plan: planPool,
+    plan: (objects, facts) => planPool(conductor, objects, facts),
+  };
+}
+
+async function planPool(
+  conductor: Conductor,
+  objects: NodePoolObjects,
+  facts: PassFacts,
+): Promise<PlannerResult<ConductorPlan, ConductorSnapshot>> {
+  const { policy, rights, unusedMarks } = conductor;
+  const replicas = await facts.replicas(objects);
+  const snapshot = buildSnapshot(conductor, objects, facts, replicas);
+
+  // Without eviction responses, the planner selects nodes and does not drain them.
+  const mayDrain = await rights.mayDrain(facts.evictions);
+  const evictions = mayDrain ? facts.evictions : undefined;
+  const fullPlan = planConductor({ ...snapshot, evictions }, policy, facts.now);
+
+  const policyWrites = facts.isFirst ? runningPolicyWrites(snapshot, fullPlan, policy) : [];
+  const deniedPurposes = Object.keys(kindByPurpose).filter((purpose) => rights.isDenied(purpose));
+  const adjustments = { policyWrites, deniedPurposes };
+  const { plan, writes } = chooseConductorWrites(fullPlan, adjustments, facts.now);
+  unusedMarks.notePlan(snapshot, plan);
+
+  return {
+    plan,
+    snapshot,
+    steps: writes.map((write) => buildStep(conductor, write)),
+    requeueAt: plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt),
+    reporting: { stored: () => readStoredRollout(objects.lease), isReleasedByOthers: true },
+  };
+}
+
+function buildSnapshot(
+  { pool, dryRun, rights }: Conductor,
+  objects: NodePoolObjects,
+  facts: PassFacts,
+  replicas: ConductorSnapshot['replicas'],
+): ConductorSnapshot {
+  // A conductor keeps running while its pool is scaled to zero. Among the nodes of other pools
+  // alone, the planner would take the pool's name for a mistake.
+  const hasMembers = objects.nodes.some(({ metadata }) => metadata?.labels?.[marks.pool] === pool);
+  return {
+    ...objects,
+    nodes: hasMembers || objects.lease !== undefined ? objects.nodes : [],
+    pool,
+    isAfterGap: facts.isAfterGap,
+    unwritable: facts.unwritable,
+    answers: dryRun === undefined ? facts.answers : undefined,
+    replicas,
+    heartbeats: facts.heartbeats,
+    otherNodes: facts.otherNodes(),
+    isStagingDenied: rights.isDenied('stage'),
+  };
+}
+
+function buildStep({ pool, rights, onWrite }: Conductor, write: ConductorWrite | DrainWrite): Step {
+  const step = {
+    subject: `${write.resource.kind}/${write.object.name}`,
+    writes: [write],
+    // The pool's limit holds only if the conductor stops at its first failed write.
+    isRequired: write.verb !== 'evict',
+  };
+  if (write.purpose === 'drain') {
+    return { ...step, kind: 'drain', why: 'the node must be empty before it is selected' };
+  }
+  return {
+    ...step,
+    ...describeWrite(write, pool),
+    isRecord: write.purpose === 'record',
+    onApplied: () => onWrite?.(write),
+    isDroppedAfter: (refusal) => rights.noteRefusal(write, refusal),
   };
 }
 

@@ -1,22 +1,22 @@
 import { createManualClock, type KubeClient, KubeError } from '@gardener-inplace/kube-runtime';
 import type { ConductorWrite } from '@gardener-inplace/rollout';
 import { expect, it } from '@jest/globals';
-import { createUnusedMarks } from '../src/node-pools/unused-marks.js';
+import { ConductorRights } from '../src/node-pools/conductor-rights.js';
 
 it('a conductor does without a mark for a minute after the server has denied it, and keeps the others', async () => {
   const clock = createManualClock();
-  const marks = createUnusedMarks({ target: {} as KubeClient, pool: 'gpu', clock });
+  const rights = new ConductorRights({ target: {} as KubeClient, clock });
   const write = { purpose: 'close', object: { name: 'node-1' } } as ConductorWrite;
   const error = new KubeError({
     code: 403,
     reason: 'Forbidden',
     message: 'the conductor may change only the labels',
   });
-  const denied = (): string[] => ['close', 'stage'].filter((purpose) => marks.wasDenied(purpose));
+  const denied = (): string[] => ['close', 'stage'].filter((purpose) => rights.isDenied(purpose));
   expect(denied()).toEqual([]);
 
   expect(
-    marks.isDenied(write, {
+    rights.noteRefusal(write, {
       done: false,
       write,
       why: error.message,
