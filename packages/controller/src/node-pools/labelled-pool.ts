@@ -9,6 +9,7 @@ import {
   type NodesPlan,
   type NodesSnapshot,
   planNodes,
+  type PoolPolicy,
   type Write,
 } from '@gardener-inplace/rollout';
 import {
@@ -29,6 +30,15 @@ import type { NodePoolKind, PassFacts, PlannerResult } from './pool-kind.js';
 import { lastOfEachName, type NodePoolObjects } from './reader.js';
 
 type LeaseAddress = NodeRolloutOptions['lease'];
+
+interface LabelledPool extends Pick<NodeRolloutOptions, 'labels' | 'isUpdated'> {
+  /** Each plan reads its `Settings` from these. */
+  readonly options: NodeRolloutOptions;
+  readonly address: LeaseAddress;
+  readonly policy: PoolPolicy;
+  readonly gates: NonNullable<NodeRolloutOptions['gates']>;
+  readonly competingTargets: CompetingTargets;
+}
 
 /** The options that may be functions, and so may change between plans. */
 interface Settings {
@@ -51,86 +61,105 @@ export function createLabelledPool(
 ): NodePoolKind<NodesPlan, NodesSnapshot> {
   const { labels, policy = {}, gates = [], isUpdated } = options;
   const address = { namespace: options.lease.namespace, name: options.lease.name };
-
-  function standBy(lease: KubeObject | undefined): readonly Step[] | undefined {
-    const { target } = readSettings(options);
-    const turn = competingTargets.decide(lease, target);
-    if (turn.kind === 'wait') return [];
-    if (turn.kind !== 'ask') return undefined;
-
-    const question = buildLeaseStep(address, lease, { annotations: turn.annotations });
-    const onApplied = () => competingTargets.noteWrite('question', target);
-    return [{ ...question, isRecord: false, onApplied }];
-  }
-
-  async function planPool(
-    { lease, ...objects }: NodePoolObjects,
-    facts: PassFacts,
-  ): Promise<PlannerResult<NodesPlan, NodesSnapshot>> {
-    const { record, isRunning } = readSharedLease(lease);
-    const reporting = { stored: () => ({ isRunning }) };
-    const labelledNodes = objects.nodes.filter((node) => hasLabels(node, labels));
-    const knownNodes = lastOfEachName([...facts.otherNodes(), ...objects.nodes]);
-    const replicas = await facts.replicas({ record, pods: objects.pods });
-
-    const { target: ownTarget, setAside, updateStrategy } = readSettings(options);
-    const abandonedTarget = competingTargets.abandonedTarget();
-    const target = abandonedTarget ?? ownTarget;
-    const snapshot = {
-      ...objects,
-      record,
-      target,
-      setAside,
-      unwritable: facts.unwritable,
-      evictions: facts.evictions,
-      answers: facts.answers,
-      heartbeats: facts.heartbeats,
-      steering: lease?.metadata?.annotations ?? {},
-      replicas,
-      nodes: labelledNodes.filter((node) => !isGardenerNode(node)),
-      otherNodes: knownNodes,
-    };
-
-    const refusals: GateRefusals = new Map();
-    const plannerOptions = {
-      gates: gates.map((gate) => collectingRefusals(gate, refusals)),
-      isUpdated: isUpdated && ((node: Node) => isUpdated(node, target)),
-      updateStrategy,
-    };
-    const nodesPlan = planNodes(snapshot, policy, facts.now, plannerOptions);
-    if (abandonedTarget !== undefined) {
-      const report = reportAbandonedRollout(nodesPlan, snapshot, ownTarget);
-      return { plan: report, snapshot, steps: [], requeueAt: Infinity, reporting };
-    }
-    const plan = adaptPlanToPool(nodesPlan, {
-      labels,
-      gardenerNodes: labelledNodes.filter(isGardenerNode),
-      callsUpdate: options.update !== undefined,
-    });
-
-    const annotations = {
-      ...annotateRecord(lease, { plan, target, isOver: isRolloutOver(plan.poolStatus) }),
-      ...competingTargets.answer(lease, target),
-    };
-    const pool = { ...snapshot, labels, policy, options: plannerOptions, refusals };
-    const changes = addAnnotations(describeNodesLease(lease, pool), annotations);
-    const leaseSteps = changes === undefined ? [] : [buildLeaseStep(address, lease, changes)];
-
-    const requeueAt = facts.now.getTime() + (plan.requeueAfter ?? Infinity);
-    return { plan, snapshot, steps: [...leaseSteps, ...plan.decisions], requeueAt, reporting };
-  }
-
+  const pool = { options, address, labels, policy, gates, isUpdated, competingTargets };
   return {
     pool: address.name,
-    lease: address,
-    labels,
     policy,
+    labels,
+    lease: address,
     followsDepartedNodes: true,
-    settings: () => readSettings(options),
-    standBy,
-    plan: planPool,
     storedIn: (lease) => ({ record: readSharedLease(lease).record }),
+    plan: (objects, facts) => planPool(pool, objects, facts),
+    settings: () => readSettings(options),
+    standBy: (lease) => planStandby(pool, lease),
   };
+}
+
+async function planPool(
+  pool: LabelledPool,
+  { lease, ...objects }: NodePoolObjects,
+  facts: PassFacts,
+): Promise<PlannerResult<NodesPlan, NodesSnapshot>> {
+  const { options, labels, policy, gates, isUpdated, competingTargets } = pool;
+  const { record, isRunning } = readSharedLease(lease);
+  const reporting = { stored: () => ({ isRunning }) };
+  const labelledNodes = objects.nodes.filter((node) => hasLabels(node, labels));
+  const knownNodes = lastOfEachName([...facts.otherNodes(), ...objects.nodes]);
+  const replicas = await facts.replicas({ record, pods: objects.pods });
+
+  const { target: ownTarget, setAside, updateStrategy } = readSettings(options);
+  const abandonedTarget = competingTargets.abandonedTarget();
+  const target = abandonedTarget ?? ownTarget;
+  const snapshot = {
+    ...objects,
+    record,
+    target,
+    setAside,
+    unwritable: facts.unwritable,
+    evictions: facts.evictions,
+    answers: facts.answers,
+    heartbeats: facts.heartbeats,
+    steering: lease?.metadata?.annotations ?? {},
+    replicas,
+    nodes: labelledNodes.filter((node) => !isGardenerNode(node)),
+    otherNodes: knownNodes,
+  };
+
+  const refusals: GateRefusals = new Map();
+  const plannerOptions = {
+    gates: gates.map((gate) => collectingRefusals(gate, refusals)),
+    isUpdated: isUpdated && ((node: Node) => isUpdated(node, target)),
+    updateStrategy,
+  };
+  const nodesPlan = planNodes(snapshot, policy, facts.now, plannerOptions);
+  if (abandonedTarget !== undefined) {
+    const report = reportAbandonedRollout(nodesPlan, snapshot, ownTarget);
+    return { plan: report, snapshot, steps: [], requeueAt: Infinity, reporting };
+  }
+
+  const plan = adaptPlanToPool(nodesPlan, {
+    labels,
+    gardenerNodes: labelledNodes.filter(isGardenerNode),
+    callsUpdate: options.update !== undefined,
+  });
+  const plannerInput = { ...snapshot, labels, policy, options: plannerOptions, refusals };
+  const leaseSteps = planLeaseSteps(pool, lease, plan, plannerInput);
+  const requeueAt = facts.now.getTime() + (plan.requeueAfter ?? Infinity);
+  return { plan, snapshot, steps: [...leaseSteps, ...plan.decisions], requeueAt, reporting };
+}
+
+/**
+ * Returns the step that updates the Lease, unless nothing changes. The Lease holds the record,
+ * the answer to other replicas, and the description of the pool that `kubectl inplace` reads.
+ */
+function planLeaseSteps(
+  { address, competingTargets }: LabelledPool,
+  lease: KubeObject | undefined,
+  plan: NodesPlan,
+  plannerInput: Parameters<typeof describeNodesLease>[1],
+): readonly Step[] {
+  const { target } = plannerInput;
+  const annotations = {
+    ...annotateRecord(lease, { plan, target, isOver: isRolloutOver(plan.poolStatus) }),
+    ...competingTargets.answer(lease, target),
+  };
+  const changes = addAnnotations(describeNodesLease(lease, plannerInput), annotations);
+  return changes === undefined ? [] : [buildLeaseStep(address, lease, changes)];
+}
+
+/** Returns the steps of a replica that stands by, or undefined if it is this one's turn to plan. */
+function planStandby(
+  { options, address, competingTargets }: LabelledPool,
+  lease: KubeObject | undefined,
+): readonly Step[] | undefined {
+  const { target } = readSettings(options);
+  const turn = competingTargets.decide(lease, target);
+  if (turn.kind === 'wait') return [];
+  if (turn.kind !== 'ask') return undefined;
+
+  const question = buildLeaseStep(address, lease, { annotations: turn.annotations });
+  const onApplied = () => competingTargets.noteWrite('question', target);
+  return [{ ...question, isRecord: false, onApplied }];
 }
 
 const readSettings = (options: NodeRolloutOptions): Settings => ({

@@ -6,7 +6,7 @@ import type { NodesPlan, NodesSnapshot } from '@gardener-inplace/rollout';
 import { type AnnotationChanges, choosePlanWarnings } from '@gardener-inplace/rollout/internal';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { createCallbackGuard, requireSynchronousIsFinal } from './callbacks.js';
-import { createCompetingTargets } from './competing-targets.js';
+import { CompetingTargets } from './competing-targets.js';
 import { describeErrorForLog } from './error-text.js';
 import { createLabelledPool } from './labelled-pool.js';
 import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
@@ -64,7 +64,7 @@ export async function runNodeRollout(
 
   const policy = resolvePolicy(options.policy ?? {});
   const timeoutMilliseconds = policy.updateTimeoutMilliseconds;
-  const competingTargets = createCompetingTargets(clock, timeoutMilliseconds, onWarning);
+  const competingTargets = new CompetingTargets(clock, timeoutMilliseconds, onWarning);
   const updateOptions = {
     client,
     lease,
@@ -73,7 +73,7 @@ export async function runNodeRollout(
     drainPodSelector: policy.drainPodSelector,
     clock,
     onWarning: warnOutsideLoop,
-    isStandingBy: competingTargets.isStandingBy,
+    isStandingBy: () => competingTargets.isStandingBy(),
   };
   const updates = update === undefined ? undefined : startUpdates(updateOptions, stop);
 
