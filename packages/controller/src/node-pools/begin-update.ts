@@ -21,7 +21,7 @@ import {
 } from '@gardener-inplace/rollout/internal';
 import { describeErrorForNode } from './error-text.js';
 import type { NodeRequests } from './node-requests.js';
-import type { ReadPreviousCall } from './signs-of-life.js';
+import type { PreviousCallWatch } from './signs-of-life.js';
 import type { UpdateContext } from './update-context.js';
 
 const shortestPollMilliseconds = 2000;
@@ -32,7 +32,7 @@ const pollMillisecondsPerNode = 100;
 interface NodeStart {
   readonly context: UpdateContext;
   readonly requests: NodeRequests;
-  readonly readPreviousCall: ReadPreviousCall;
+  readonly previousCallWatch: PreviousCallWatch;
   /** Each decision replaces it. It outlasts a request that fails. */
   state: UpdateStart;
 }
@@ -50,8 +50,8 @@ export async function beginUpdate(
 ): Promise<UpdateOrder | undefined> {
   const { signsOfLife, clock, stop, closing } = context;
   const isStopping = (): boolean => stop.aborted || closing.aborted;
-  const readPreviousCall = signsOfLife.watch(requests.name, context.timeoutMilliseconds, stop);
-  const start: NodeStart = { context, requests, readPreviousCall, state: {} };
+  const previousCallWatch = signsOfLife.watch(requests.name, context.timeoutMilliseconds, stop);
+  const start: NodeStart = { context, requests, previousCallWatch, state: {} };
 
   while (!isStopping()) {
     const result = await requests.retry(() => takeNextStep(start), isStopping);
@@ -87,7 +87,7 @@ async function takeNextStep(start: NodeStart): Promise<StartResult> {
 
   try {
     if (step.kind === 'prove') {
-      await signsOfLife.prove();
+      await signsOfLife.proveWritable();
     } else if (step.kind === 'announce') {
       await signsOfLife.announce(requests.name, { timeout, deaths: step.order.deaths });
     } else {
@@ -119,7 +119,7 @@ async function recordAttempt(start: NodeStart, node: Node, target: string): Prom
   start.state = forgetConflictingOrder(start.state, node);
 
   const { phase, marks } = decodeNode(node);
-  const previousCall = await start.readPreviousCall({
+  const previousCall = await start.previousCallWatch.read({
     started: marks.attempt?.started,
     isUpdating: phase === 'Updating',
   });

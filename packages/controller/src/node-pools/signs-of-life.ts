@@ -1,12 +1,6 @@
 // Writes, renews and reads the notes with which a process shows other replicas that it is updating
 // a node. `judgePreviousCall` of the rollout package says what a note means.
-import { resources } from '@gardener-inplace/api';
-import {
-  type Clock,
-  isKubeError,
-  type KubeClient,
-  type KubeObject,
-} from '@gardener-inplace/kube-runtime';
+import type { Clock, KubeClient } from '@gardener-inplace/kube-runtime';
 import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import {
   isRunningNote,
@@ -19,13 +13,7 @@ import {
   type Silence,
   type UpdateNote,
 } from '@gardener-inplace/rollout/internal';
-import { callKeysOf } from './updates-lease.js';
-
-/** A request that hangs must end well before other replicas take this process for dead. */
-const requestMilliseconds = 8000;
-
-/** The annotations of a merge patch. Null removes an annotation. */
-type Annotations = Readonly<Record<string, string | null>>;
+import { type Annotations, callKeysOf, type LeaseAddress, UpdatesLease } from './updates-lease.js';
 
 /** Notes by node name. Null removes a note, once the outcome of its call is on the Node. */
 type Notes = ReadonlyMap<string, UpdateNote | null>;
@@ -36,134 +24,125 @@ interface LastAttempt {
   readonly isUpdating: boolean;
 }
 
-/** Reads the note of one node, and judges it together with the earlier reads. */
-export type ReadPreviousCall = (lastAttempt: LastAttempt) => Promise<PreviousCall>;
-
-export interface SignsOfLife {
-  /**
-   * Rejects until one write has succeeded. A process that cannot renew its notes must begin no
-   * update, because other replicas would repeat it.
-   */
-  prove(): Promise<void>;
-  /** Writes the note of a call that is about to begin. `renew` repeats it from then on. */
-  announce(node: string, call: Pick<UpdateNote, 'timeout' | 'deaths'>): Promise<void>;
-  /** Replaces a node's note, or removes it with null. `renew` writes the change at once. */
-  note(node: string, note: UpdateNote | null): void;
-  /** Writes the notes every few seconds until the signal aborts, and then once more. */
-  renew(signal: AbortSignal, onFailure: (error: unknown) => void): Promise<void>;
-  /**
-   * Begins to watch the note of a node that this process wants to update. If the note's process is
-   * silent, the watch reports that in the Lease.
-   */
-  watch(node: string, timeoutMilliseconds: number, signal: AbortSignal): ReadPreviousCall;
-}
-
-/** @param lease the result of `updatesLeaseOf` */
-export function createSignsOfLife(
-  client: KubeClient,
-  lease: { readonly namespace: string; readonly name: string },
-  clock: Clock,
-): SignsOfLife {
+/** The notes of this process. */
+export class SignsOfLife {
+  private readonly lease: UpdatesLease;
   /** The notes that are still to be written. Those of running calls stay, to be renewed. */
-  const pendingNotes = new Map<string, UpdateNote | null>();
+  private readonly pendingNotes = new Map<string, UpdateNote | null>();
   /** Aborting it wakes `renew`. */
-  let wakeUp = new AbortController();
-  /** The monotonic time of the last write. It is -Infinity at first, and after a failed read. */
-  let lastWriteAt = -Infinity;
+  private wakeUp = new AbortController();
 
-  async function write(annotations: Annotations = {}): Promise<void> {
-    const body = buildLeasePatch(annotations, clock.now());
-    const options = { signal: AbortSignal.timeout(requestMilliseconds) };
-    const send = () => client.patch(resources.leases, lease, { type: 'merge', body }, options);
-    await send().catch((error: unknown) =>
-      isKubeError(error, 'NotFound')
-        ? client.create(resources.leases, { metadata: lease }, options).then(send)
-        : Promise.reject(error as Error),
-    );
-    lastWriteAt = clock.monotonic();
+  /** @param address the result of `updatesLeaseOf` */
+  constructor(
+    client: KubeClient,
+    address: LeaseAddress,
+    private readonly clock: Clock,
+  ) {
+    this.lease = new UpdatesLease(client, address, clock);
   }
 
-  /**
-   * Reads the Lease, and rejects on a 404 too. That may come from a proxy, so it must not count as
-   * a Lease without notes. If the Lease is really gone, `prove` creates it again.
-   */
-  async function read(signal: AbortSignal): Promise<KubeObject> {
-    try {
-      return await client.get(resources.leases, lease, { signal });
-    } catch (error) {
-      lastWriteAt = -Infinity;
-      throw error;
-    }
-  }
-
-  function forgetWrittenNotes(written: Notes): void {
-    for (const [node, note] of written) {
-      const isUnchanged = pendingNotes.get(node) === note;
-      if (isUnchanged && !isRunningNote(note)) pendingNotes.delete(node);
-    }
-  }
-
-  async function renew(signal: AbortSignal, onFailure: (error: unknown) => void): Promise<void> {
-    signal.addEventListener('abort', () => wakeUp.abort());
+  /** Writes the notes every few seconds until the signal aborts, and then once more. */
+  async renew(signal: AbortSignal, onFailure: (error: unknown) => void): Promise<void> {
+    signal.addEventListener('abort', () => this.wakeUp.abort());
     let isLastRound = false;
     while (!isLastRound) {
-      await sleep(clock, noteRenewalMilliseconds, wakeUp.signal);
+      await sleep(this.clock, noteRenewalMilliseconds, this.wakeUp.signal);
       isLastRound = signal.aborted;
-      wakeUp = new AbortController();
+      this.wakeUp = new AbortController();
 
-      const notes = new Map(pendingNotes);
+      const notes = new Map(this.pendingNotes);
       try {
-        if (notes.size > 0) await write(annotateNotes(notes, clock.now()));
-        forgetWrittenNotes(notes);
+        if (notes.size > 0) await this.lease.write(annotateNotes(notes, this.clock.now()));
+        this.forgetWrittenNotes(notes);
       } catch (error) {
         onFailure(error);
       }
     }
   }
 
-  function watch(node: string, timeoutMilliseconds: number, signal: AbortSignal): ReadPreviousCall {
-    const keys = callKeysOf(node);
-    let silence: Silence | undefined;
-    let lastReportAt = -Infinity;
-
-    return async ({ started, isUpdating }) => {
-      if (mustWriteBeforeRead({ silence, lastWriteAt }, clock.monotonic())) await write();
-
-      // The pending note is taken first, because `renew` may write and forget it during the read.
-      const ownNote = pendingNotes.get(node);
-      const { metadata } = await read(signal);
-      const storedNote = metadata?.annotations?.[keys.note];
-
-      const judgment = judgePreviousCall(
-        silence,
-        { storedNote, ownNote, lastAttempt: started, isUpdating, timeoutMilliseconds },
-        clock.monotonic(),
-      );
-      silence = judgment.silence;
-
-      const report = reportSilence(judgment, clock.now());
-      if (report !== undefined && clock.monotonic() - lastReportAt >= reportRenewalMilliseconds) {
-        await write({ [keys.report]: JSON.stringify(report) });
-        lastReportAt = clock.monotonic();
-      }
-      return judgment.previousCall;
-    };
+  /**
+   * Rejects until one write has succeeded. A process that cannot renew its notes must begin no
+   * update, because other replicas would repeat it.
+   */
+  proveWritable(): Promise<void> {
+    const hasWritten = this.lease.lastWriteAt !== -Infinity;
+    return hasWritten ? Promise.resolve() : this.lease.write();
   }
 
-  return {
-    prove: () => (lastWriteAt === -Infinity ? write() : Promise.resolve()),
-    async announce(node, call) {
-      const note = { runningAt: clock.now(), ...call };
-      await write(annotateNotes(new Map([[node, note]]), clock.now()));
-      pendingNotes.set(node, note);
-    },
-    note(node, note) {
-      pendingNotes.set(node, note);
-      wakeUp.abort();
-    },
-    renew,
-    watch,
-  };
+  /** Writes the note of a call that is about to begin. `renew` repeats it from then on. */
+  async announce(node: string, call: Pick<UpdateNote, 'timeout' | 'deaths'>): Promise<void> {
+    const note = { runningAt: this.clock.now(), ...call };
+    await this.lease.write(annotateNotes(new Map([[node, note]]), this.clock.now()));
+    this.pendingNotes.set(node, note);
+  }
+
+  /** Replaces a node's note, or removes it with null. `renew` writes the change at once. */
+  note(node: string, note: UpdateNote | null): void {
+    this.pendingNotes.set(node, note);
+    this.wakeUp.abort();
+  }
+
+  /** Begins to watch the note of a node that this process wants to update. */
+  watch(node: string, timeoutMilliseconds: number, signal: AbortSignal): PreviousCallWatch {
+    const { lease, pendingNotes, clock } = this;
+    return new PreviousCallWatch({ node, timeoutMilliseconds, signal, lease, pendingNotes, clock });
+  }
+
+  private forgetWrittenNotes(written: Notes): void {
+    for (const [node, note] of written) {
+      const isUnchanged = this.pendingNotes.get(node) === note;
+      if (isUnchanged && !isRunningNote(note)) this.pendingNotes.delete(node);
+    }
+  }
+}
+
+interface WatchOptions {
+  readonly node: string;
+  /** The policy's `updateTimeout`. */
+  readonly timeoutMilliseconds: number;
+  readonly signal: AbortSignal;
+  readonly lease: UpdatesLease;
+  /** The notes of this process that the Lease may not show yet. */
+  readonly pendingNotes: Notes;
+  readonly clock: Clock;
+}
+
+/** Finds out whether the previous call of `update` for one node is still running. */
+export class PreviousCallWatch {
+  /** What the earlier reads have shown of a note that is not renewed. */
+  private silence: Silence | undefined;
+  /** The monotonic time at which the silence was last reported. */
+  private lastReportAt = -Infinity;
+
+  constructor(private readonly options: WatchOptions) {}
+
+  /** Reads and judges the node's note. If its process is silent, reports that in the Lease. */
+  async read({ started, isUpdating }: LastAttempt): Promise<PreviousCall> {
+    const { node, timeoutMilliseconds, signal, lease, pendingNotes, clock } = this.options;
+    const keys = callKeysOf(node);
+    const history = { silence: this.silence, lastWriteAt: lease.lastWriteAt };
+    if (mustWriteBeforeRead(history, clock.monotonic())) await lease.write();
+
+    // The pending note is taken first, because `renew` may write and forget it during the read.
+    const ownNote = pendingNotes.get(node);
+    const { metadata } = await lease.read(signal);
+    const storedNote = metadata?.annotations?.[keys.note];
+
+    const judgment = judgePreviousCall(
+      this.silence,
+      { storedNote, ownNote, lastAttempt: started, isUpdating, timeoutMilliseconds },
+      clock.monotonic(),
+    );
+    this.silence = judgment.silence;
+
+    const report = reportSilence(judgment, clock.now());
+    const isReportDue = clock.monotonic() - this.lastReportAt >= reportRenewalMilliseconds;
+    if (report !== undefined && isReportDue) {
+      await lease.write({ [keys.report]: JSON.stringify(report) });
+      this.lastReportAt = clock.monotonic();
+    }
+    return judgment.previousCall;
+  }
 }
 
 /** A note that is written ends the silence, so it also removes the report of one. */
@@ -175,13 +154,6 @@ function annotateNotes(notes: Notes, now: number): Annotations {
     annotations[keys.report] = null;
   }
   return annotations;
-}
-
-function buildLeasePatch(annotations: Annotations, now: number): object {
-  // A patch that changes nothing succeeds even if the server's store is full, so every patch sets
-  // `renewTime`. That field needs six digits after the second.
-  const renewTime = new Date(now).toISOString().replace('Z', '000Z');
-  return { metadata: { annotations }, spec: { renewTime } };
 }
 
 function serializeNote(note: UpdateNote | null, now: number): string | null {

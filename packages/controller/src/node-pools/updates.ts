@@ -14,7 +14,7 @@ import { beginUpdate } from './begin-update.js';
 import { callUpdate } from './call-update.js';
 import { describeErrorForLog } from './error-text.js';
 import { createNodeRequests, type NodeRequests } from './node-requests.js';
-import { createSignsOfLife } from './signs-of-life.js';
+import { SignsOfLife } from './signs-of-life.js';
 import type { UpdateContext, UpdateOptions } from './update-context.js';
 import { updatesLeaseOf } from './updates-lease.js';
 
@@ -33,7 +33,7 @@ export interface Updates {
 /** @param stop aborts the running calls of `update` */
 export function startUpdates(options: UpdateOptions, stop: AbortSignal): Updates {
   const { client, lease, clock, onWarning } = options;
-  const signsOfLife = createSignsOfLife(client, updatesLeaseOf(lease), clock);
+  const signsOfLife = new SignsOfLife(client, updatesLeaseOf(lease), clock);
   /** Aborts when `close` is called, so that no further update begins. */
   const closing = new AbortController();
   /** Aborts when the last update has ended, so that the notes are no longer renewed. */
