@@ -1,4 +1,5 @@
 // Calls the user's `update` for one node, and keeps the deadline of that call.
+import type { Timer } from '@gardener-inplace/kube-runtime';
 import { orderView } from '@gardener-inplace/node-state/agent';
 import type { UpdateOrder } from '@gardener-inplace/rollout/internal';
 import { describeErrorForLog, describeErrorForNode } from './error-text.js';
@@ -24,7 +25,7 @@ export async function callUpdate(
   const { update, stop, onWarning } = context;
   if (stop.aborted) return 'stopped';
 
-  const deadline = startDeadline(context, requests, order);
+  const deadline = new Deadline(context, requests, order);
   try {
     const result = await update(order.node, order.target, AbortSignal.any([stop, deadline.signal]));
     throwIfFailed(result);
@@ -42,51 +43,55 @@ export async function callUpdate(
   }
 }
 
-interface Deadline {
+/** A running timer that aborts an overdue call and fails its node. */
+class Deadline {
+  private readonly overdue = new AbortController();
+  private timer: Timer;
+  private hasCallEnded = false;
+  /** The writes that fail the node. Each expiry of the timer adds its own after the others. */
+  private pendingWrites: Promise<void> | undefined;
   /** Aborts when the call is overdue. */
-  readonly signal: AbortSignal;
+  readonly signal: AbortSignal = this.overdue.signal;
+
+  constructor(
+    private readonly context: UpdateContext,
+    private readonly requests: NodeRequests,
+    private readonly order: UpdateOrder,
+  ) {
+    this.timer = context.clock.startTimer(context.timeoutMilliseconds, () => this.onOverdue());
+  }
+
   /** Stops the timer, and returns the writes that may still be failing the node. Await them. */
-  cancel(): Promise<void> | undefined;
-}
+  cancel(): Promise<void> | undefined {
+    this.hasCallEnded = true;
+    this.timer.cancel();
+    return this.pendingWrites;
+  }
 
-/** Starts the timer that aborts an overdue call and fails its node. */
-function startDeadline(
-  { clock, timeoutMilliseconds, onWarning }: UpdateContext,
-  requests: NodeRequests,
-  order: UpdateOrder,
-): Deadline {
-  const overdue = new AbortController();
-  let hasCallEnded = false;
-  let pendingWrites: Promise<void> | undefined;
-  let timer = clock.startTimer(timeoutMilliseconds, onOverdue);
-
-  function onOverdue(): void {
-    if (overdue.signal.aborted) {
+  private onOverdue(): void {
+    const { clock, timeoutMilliseconds, onWarning } = this.context;
+    if (this.signal.aborted) {
       onWarning(
-        `node/${requests.name}: the update to ${order.target} ignores its signal, and no other begins until it ends`,
+        `node/${this.requests.name}: the update to ${this.order.target} ignores its signal, and no other begins until it ends`,
       );
     }
-    overdue.abort(new Error(timeoutMessage));
-    pendingWrites = Promise.resolve(pendingWrites).then(() =>
-      requests.retry(failNode, () => hasCallEnded),
+    this.overdue.abort(new Error(timeoutMessage));
+    this.pendingWrites = Promise.resolve(this.pendingWrites).then(() =>
+      this.requests.retry(
+        () => this.failNode(),
+        () => this.hasCallEnded,
+      ),
     );
 
     // If the node is retried while this call hangs, the retry cannot begin. So the timer keeps
     // running, and fails the node again.
-    timer = clock.startTimer(Math.max(timeoutMilliseconds, reminderMilliseconds), onOverdue);
+    const delay = Math.max(timeoutMilliseconds, reminderMilliseconds);
+    this.timer = clock.startTimer(delay, () => this.onOverdue());
   }
 
-  async function failNode(): Promise<void> {
+  private async failNode(): Promise<void> {
+    const { requests, order } = this;
     const node = await requests.read();
     if (node !== undefined && orderView(node, order).isRecorded) await requests.fail(node);
   }
-
-  return {
-    signal: overdue.signal,
-    cancel() {
-      hasCallEnded = true;
-      timer.cancel();
-      return pendingWrites;
-    },
-  };
 }

@@ -1,11 +1,12 @@
 // The requests that an update sends for its Node, and how they are retried. They read from the
 // server, never from a cache, because a stale Node could cause a second call of `update`.
 import { type Node, resources } from '@gardener-inplace/api';
-import { type Clock, isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
+import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import { buildFailurePatches } from '@gardener-inplace/rollout/internal';
 import { getIfExists } from '../loop/live-nodes.js';
 import { describeErrorForLog } from './error-text.js';
+import type { UpdateOptions } from './update-context.js';
 
 const firstRetryMilliseconds = 20;
 const longestRetryMilliseconds = 2000;
@@ -27,14 +28,8 @@ export interface NodeRequests {
   ): Promise<T | undefined>;
 }
 
-interface NodeRequestOptions {
-  readonly client: KubeClient;
-  readonly clock: Clock;
-  readonly onWarning: (text: string) => void;
-}
-
 export function createNodeRequests(
-  { client, clock, onWarning }: NodeRequestOptions,
+  { client, clock, onWarning }: UpdateOptions,
   name: string,
 ): NodeRequests {
   const patch = (body: object) =>

@@ -12,7 +12,7 @@ import { createLabelledPool } from './labelled-pool.js';
 import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
 import { runNodePool } from './run.js';
 import type { Update } from './update-context.js';
-import { startUpdates } from './updates.js';
+import { Updates } from './updates.js';
 import { createStderrWarner } from './warnings.js';
 
 const resignMilliseconds = 5000;
@@ -75,7 +75,7 @@ export async function runNodeRollout(
     onWarning: warnOutsideLoop,
     isStandingBy: () => competingTargets.isStandingBy(),
   };
-  const updates = update === undefined ? undefined : startUpdates(updateOptions, stop);
+  const updates = update === undefined ? undefined : new Updates(updateOptions, stop);
 
   let lastAlertKey: string | undefined;
   function onApplied(plan: NodesPlan, snapshot: NodesSnapshot): void {
@@ -101,7 +101,7 @@ export async function runNodeRollout(
         recorder,
         metrics,
         onApplied,
-        isBusy: updates?.isBusy,
+        isBusy: () => updates?.isBusy() ?? false,
       },
       AbortSignal.any([stop, guard.signal]),
     );

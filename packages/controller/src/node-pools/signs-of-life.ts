@@ -1,6 +1,6 @@
 // Writes, renews and reads the notes with which a process shows other replicas that it is updating
 // a node. `judgePreviousCall` of the rollout package says what a note means.
-import type { Clock, KubeClient } from '@gardener-inplace/kube-runtime';
+import type { Clock } from '@gardener-inplace/kube-runtime';
 import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import {
   isRunningNote,
@@ -13,7 +13,7 @@ import {
   type Silence,
   type UpdateNote,
 } from '@gardener-inplace/rollout/internal';
-import { type Annotations, callKeysOf, type LeaseAddress, UpdatesLease } from './updates-lease.js';
+import { type Annotations, callKeysOf, type UpdatesLease } from './updates-lease.js';
 
 /** Notes by node name. Null removes a note, once the outcome of its call is on the Node. */
 type Notes = ReadonlyMap<string, UpdateNote | null>;
@@ -26,20 +26,15 @@ interface LastAttempt {
 
 /** The notes of this process. */
 export class SignsOfLife {
-  private readonly lease: UpdatesLease;
   /** The notes that are still to be written. Those of running calls stay, to be renewed. */
   private readonly pendingNotes = new Map<string, UpdateNote | null>();
   /** Aborting it wakes `renew`. */
   private wakeUp = new AbortController();
 
-  /** @param address the result of `updatesLeaseOf` */
   constructor(
-    client: KubeClient,
-    address: LeaseAddress,
+    private readonly lease: UpdatesLease,
     private readonly clock: Clock,
-  ) {
-    this.lease = new UpdatesLease(client, address, clock);
-  }
+  ) {}
 
   /** Writes the notes every few seconds until the signal aborts, and then once more. */
   async renew(signal: AbortSignal, onFailure: (error: unknown) => void): Promise<void> {
@@ -109,7 +104,7 @@ interface WatchOptions {
 
 /** Finds out whether the previous call of `update` for one node is still running. */
 export class PreviousCallWatch {
-  /** What the earlier reads have shown of a note that is not renewed. */
+  /** For how long the earlier reads have shown no new sign of life. */
   private silence: Silence | undefined;
   /** The monotonic time at which the silence was last reported. */
   private lastReportAt = -Infinity;

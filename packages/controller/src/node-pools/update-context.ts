@@ -1,4 +1,4 @@
-// The options of `startUpdates`, and what the updates of all nodes share.
+// The options of `Updates`, and what the updates of all nodes share.
 import type { Node } from '@gardener-inplace/api';
 import type { Clock, KubeClient } from '@gardener-inplace/kube-runtime';
 import type { SignsOfLife } from './signs-of-life.js';

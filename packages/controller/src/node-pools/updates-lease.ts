@@ -9,7 +9,7 @@ import {
   type KubeObject,
 } from '@gardener-inplace/kube-runtime';
 
-export interface LeaseAddress {
+interface LeaseAddress {
   readonly namespace: string;
   readonly name: string;
 }

@@ -16,71 +16,77 @@ import { describeErrorForLog } from './error-text.js';
 import { createNodeRequests, type NodeRequests } from './node-requests.js';
 import { SignsOfLife } from './signs-of-life.js';
 import type { UpdateContext, UpdateOptions } from './update-context.js';
-import { updatesLeaseOf } from './updates-lease.js';
+import { UpdatesLease, updatesLeaseOf } from './updates-lease.js';
 
 /** Once the program is stopping, a result is retried this often, which takes about ten seconds. */
 const retriesWhileStopping = 10;
 
-export interface Updates {
-  /** Whether a call is running, or its outcome is not recorded yet. */
-  isBusy(this: void): boolean;
-  /** Takes the target and the nodes of a plan. A node is read again before it is updated. */
-  follow(target: string, nodes: readonly Node[]): void;
-  /** Begins no further update, and waits for those that are running. */
-  close(): Promise<void>;
-}
-
-/** @param stop aborts the running calls of `update` */
-export function startUpdates(options: UpdateOptions, stop: AbortSignal): Updates {
-  const { client, lease, clock, onWarning } = options;
-  const signsOfLife = new SignsOfLife(client, updatesLeaseOf(lease), clock);
-  /** Aborts when `close` is called, so that no further update begins. */
-  const closing = new AbortController();
-  /** Aborts when the last update has ended, so that the notes are no longer renewed. */
-  const closed = new AbortController();
-  const renewing = signsOfLife.renew(closed.signal, (error) =>
-    onWarning(`cannot show that updates are running: ${describeErrorForLog(error)}; retrying`),
-  );
-
+export class Updates {
+  private readonly context: UpdateContext;
   /** At most one task runs for each node, by name. */
-  const tasks = new Map<string, Promise<void>>();
-  const busyNodes = new Set<string>();
-  let wantedTarget: string | undefined;
-  const context: UpdateContext = {
-    ...options,
-    signsOfLife,
-    stop,
-    closing: closing.signal,
-    wantedTarget: () => wantedTarget,
-    countNodes: () => tasks.size,
-  };
+  private readonly tasks = new Map<string, Promise<void>>();
+  /** The nodes whose task has begun its update. The other tasks are still waiting to begin. */
+  private readonly busyNodes = new Set<string>();
+  private wantedTarget: string | undefined;
+  /** Aborts when `close` is called, so that no further update begins. */
+  private readonly closing = new AbortController();
+  /** Aborts when the last update has ended, so that the notes are no longer renewed. */
+  private readonly closed = new AbortController();
+  private readonly renewing: Promise<void>;
 
-  function startTask(name: string): void {
-    const task = updateNode(context, name, () => busyNodes.add(name)).finally(() => {
-      tasks.delete(name);
-      busyNodes.delete(name);
-    });
-    tasks.set(name, task);
+  /**
+   * Starts to renew the notes, which goes on until `close` is called.
+   *
+   * @param stop aborts the running calls of `update`
+   */
+  constructor(options: UpdateOptions, stop: AbortSignal) {
+    const { client, lease, clock, onWarning } = options;
+    const updatesLease = new UpdatesLease(client, updatesLeaseOf(lease), clock);
+    const signsOfLife = new SignsOfLife(updatesLease, clock);
+    this.renewing = signsOfLife.renew(this.closed.signal, (error) =>
+      onWarning(`cannot show that updates are running: ${describeErrorForLog(error)}; retrying`),
+    );
+    this.context = {
+      ...options,
+      signsOfLife,
+      stop,
+      closing: this.closing.signal,
+      wantedTarget: () => this.wantedTarget,
+      countNodes: () => this.tasks.size,
+    };
   }
 
-  return {
-    isBusy: () => busyNodes.size > 0,
-    follow(target, nodes) {
-      wantedTarget = target;
-      for (const node of nodes) {
-        if (!tasks.has(nameOf(node)) && isDueForUpdate(node)) startTask(nameOf(node));
-      }
-    },
-    async close() {
-      closing.abort();
-      try {
-        await Promise.all(tasks.values());
-      } finally {
-        closed.abort();
-        await renewing;
-      }
-    },
-  };
+  /** Takes the target and the nodes of a plan. A node is read again before it is updated. */
+  follow(target: string, nodes: readonly Node[]): void {
+    this.wantedTarget = target;
+    for (const node of nodes) {
+      if (!this.tasks.has(nameOf(node)) && isDueForUpdate(node)) this.startTask(nameOf(node));
+    }
+  }
+
+  /** Whether a call is running, or its outcome is not recorded yet. */
+  isBusy(): boolean {
+    return this.busyNodes.size > 0;
+  }
+
+  /** Begins no further update, and waits for those that are running. */
+  async close(): Promise<void> {
+    this.closing.abort();
+    try {
+      await Promise.all(this.tasks.values());
+    } finally {
+      this.closed.abort();
+      await this.renewing;
+    }
+  }
+
+  private startTask(name: string): void {
+    const task = updateNode(this.context, name, () => this.busyNodes.add(name)).finally(() => {
+      this.tasks.delete(name);
+      this.busyNodes.delete(name);
+    });
+    this.tasks.set(name, task);
+  }
 }
 
 /** Takes one node through its update, and leaves a note that says how the update ended. */
