@@ -8,57 +8,50 @@
 
 type Callback<A extends unknown[]> = (...args: A) => unknown;
 
-interface CallbackGuard {
+export class CallbackGuard {
+  private readonly failed = new AbortController();
+  private isOver = false;
   /** Aborts with the first error of a callback. */
-  readonly signal: AbortSignal;
+  readonly signal: AbortSignal = this.failed.signal;
+
   /**
    * Wraps a callback that may be async. Its promise is not awaited, but a rejection aborts the
    * signal. A synchronous error still reaches the code that calls the wrapper.
    */
-  catchRejections<A extends unknown[]>(callback: Callback<A> | undefined): Callback<A> | undefined;
+  catchRejections<A extends unknown[]>(callback: Callback<A> | undefined): Callback<A> | undefined {
+    if (!callback) return undefined;
+    return (...args) => {
+      void Promise.resolve(callback(...args)).catch((error: unknown) => this.fail(error));
+    };
+  }
+
   /**
    * Wraps a callback so that a synchronous error aborts the signal too. It ignores a returned
    * promise, so pass it a callback that `catchRejections` has wrapped already.
    */
-  catchThrows<A extends unknown[]>(callback: Callback<A>): Callback<A>;
+  catchThrows<A extends unknown[]>(callback: Callback<A>): Callback<A> {
+    return (...args) => {
+      try {
+        callback(...args);
+      } catch (error) {
+        this.fail(error);
+      }
+    };
+  }
+
   /**
    * Turns the guard off when the rollout is over. After that, `catchThrows` rethrows an error, and
    * `catchRejections` leaves it as an unhandled rejection.
    */
-  end(): void;
-}
-
-export function createCallbackGuard(): CallbackGuard {
-  const failed = new AbortController();
-  let isOver = false;
-
-  function fail(error: unknown): void {
-    // There is no rollout left to end, and the error must not be lost.
-    if (isOver) throw error;
-    failed.abort(error);
+  end(): void {
+    this.isOver = true;
   }
 
-  return {
-    signal: failed.signal,
-    catchRejections(callback) {
-      if (!callback) return undefined;
-      return (...args) => {
-        void Promise.resolve(callback(...args)).catch(fail);
-      };
-    },
-    catchThrows(callback) {
-      return (...args) => {
-        try {
-          callback(...args);
-        } catch (error) {
-          fail(error);
-        }
-      };
-    },
-    end() {
-      isOver = true;
-    },
-  };
+  private fail(error: unknown): void {
+    // There is no rollout left to end, and the error must not be lost.
+    if (this.isOver) throw error;
+    this.failed.abort(error);
+  }
 }
 
 /**

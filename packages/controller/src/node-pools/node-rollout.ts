@@ -1,11 +1,11 @@
 // `runNodeRollout`: runs the loop for a pool of nodes without Machines, beside the calls of its
 // option `update` and its other replicas.
 import { type Node, resources } from '@gardener-inplace/api';
-import { systemClock } from '@gardener-inplace/kube-runtime';
+import { type Clock, systemClock } from '@gardener-inplace/kube-runtime';
 import type { NodesPlan, NodesSnapshot } from '@gardener-inplace/rollout';
 import { type AnnotationChanges, choosePlanWarnings } from '@gardener-inplace/rollout/internal';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
-import { createCallbackGuard, requireSynchronousIsFinal } from './callbacks.js';
+import { CallbackGuard, requireSynchronousIsFinal } from './callbacks.js';
 import { CompetingTargets } from './competing-targets.js';
 import { describeErrorForLog } from './error-text.js';
 import { createLabelledPool } from './labelled-pool.js';
@@ -48,80 +48,110 @@ export async function runNodeRollout(
   signal?: AbortSignal,
 ): Promise<NodesPlan | undefined> {
   requireValidOptions(options, signal);
-  const { client, lease, clock = systemClock, recorder, metrics, update } = options;
-  const stop = signal ?? new AbortController().signal;
+  return new NodeRollout(options, signal ?? new AbortController().signal).run();
+}
 
-  const guard = createCallbackGuard();
-  const callbacks = {
-    onWatching: guard.catchRejections(options.onWatching),
-    onAnswer: guard.catchRejections(options.onAnswer),
-    onApplied: guard.catchRejections(options.onApplied?.bind(options)),
-    onWarning: guard.catchRejections(options.onWarning) ?? createStderrWarner(lease.name, clock),
-    isFinal: options.isFinal && requireSynchronousIsFinal(options.isFinal),
-  };
-  const { onWarning } = callbacks;
-  const warnOutsideLoop = guard.catchThrows(onWarning);
+/** One replica of a rollout. Call `run` once, because only that ends the work of `updates`. */
+class NodeRollout {
+  private readonly guard = new CallbackGuard();
+  private readonly callbacks: ReturnType<typeof guardCallbacks>;
+  private readonly competingTargets: CompetingTargets;
+  /** Undefined if agents update the nodes. */
+  private readonly updates: Updates | undefined;
+  /** Identifies what the last plan has asked a user to do, so that the next does not repeat it. */
+  private lastAlertKey: string | undefined;
 
-  const policy = resolvePolicy(options.policy ?? {});
-  const timeoutMilliseconds = policy.updateTimeoutMilliseconds;
-  const competingTargets = new CompetingTargets(clock, timeoutMilliseconds, onWarning);
-  const updateOptions = {
-    client,
-    lease,
-    update: update as Update,
-    timeoutMilliseconds,
-    drainPodSelector: policy.drainPodSelector,
-    clock,
-    onWarning: warnOutsideLoop,
-    isStandingBy: () => competingTargets.isStandingBy(),
-  };
-  const updates = update === undefined ? undefined : new Updates(updateOptions, stop);
+  constructor(
+    private readonly options: NodeRolloutOptions,
+    private readonly stop: AbortSignal,
+  ) {
+    const { client, lease, update, clock = systemClock } = options;
+    this.callbacks = guardCallbacks(options, this.guard, clock);
 
-  let lastAlertKey: string | undefined;
-  function onApplied(plan: NodesPlan, snapshot: NodesSnapshot): void {
-    // A standby's plan only reports an abandoned rollout, so its record was not stored.
-    const hasStoredRecord = plan.record !== snapshot.record && !competingTargets.isStandingBy();
-    if (hasStoredRecord) competingTargets.noteWrite('record', snapshot.target);
-    updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);
+    const policy = resolvePolicy(options.policy ?? {});
+    const timeoutMilliseconds = policy.updateTimeoutMilliseconds;
+    const { onWarning, warnOutsideLoop } = this.callbacks;
+    this.competingTargets = new CompetingTargets(clock, timeoutMilliseconds, onWarning);
 
-    const { warnings, alertKey } = choosePlanWarnings(plan, lastAlertKey);
-    for (const warning of warnings) onWarning(warning);
-    lastAlertKey = alertKey;
-    callbacks.onApplied?.(plan, snapshot);
+    const updateOptions = {
+      client,
+      lease,
+      update: update as Update,
+      timeoutMilliseconds,
+      drainPodSelector: policy.drainPodSelector,
+      clock,
+      onWarning: warnOutsideLoop,
+      isStandingBy: () => this.competingTargets.isStandingBy(),
+    };
+    this.updates = update === undefined ? undefined : new Updates(updateOptions, stop);
   }
 
-  let finalPlan: NodesPlan | undefined;
-  try {
-    finalPlan = await runNodePool(
-      createLabelledPool(options, competingTargets),
+  async run(): Promise<NodesPlan | undefined> {
+    let finalPlan: NodesPlan | undefined;
+    try {
+      finalPlan = await this.runLoop();
+      this.guard.signal.throwIfAborted();
+    } catch (error) {
+      if (this.updates?.isBusy()) {
+        this.callbacks.warnOutsideLoop(
+          `the rollout ends once its running updates have finished: ${describeErrorForLog(error)}`,
+        );
+      }
+      throw error;
+    } finally {
+      await this.updates?.close();
+      await resign(this.options, this.competingTargets.resignation());
+      this.guard.end();
+    }
+
+    // A callback may have failed while the last updates were finishing.
+    this.guard.signal.throwIfAborted();
+    return finalPlan;
+  }
+
+  private runLoop(): Promise<NodesPlan | undefined> {
+    const { client, clock, recorder, metrics } = this.options;
+    return runNodePool(
+      createLabelledPool(this.options, this.competingTargets),
       {
-        ...callbacks,
+        ...this.callbacks,
         target: client,
         clock,
         recorder,
         metrics,
-        onApplied,
-        isBusy: () => updates?.isBusy() ?? false,
+        onApplied: (plan, snapshot) => this.onApplied(plan, snapshot),
+        isBusy: () => this.updates?.isBusy() ?? false,
       },
-      AbortSignal.any([stop, guard.signal]),
+      AbortSignal.any([this.stop, this.guard.signal]),
     );
-    guard.signal.throwIfAborted();
-  } catch (error) {
-    if (updates?.isBusy()) {
-      warnOutsideLoop(
-        `the rollout ends once its running updates have finished: ${describeErrorForLog(error)}`,
-      );
-    }
-    throw error;
-  } finally {
-    await updates?.close();
-    await resign(options, competingTargets.resignation());
-    guard.end();
   }
 
-  // A callback may have failed while the last updates were finishing.
-  guard.signal.throwIfAborted();
-  return finalPlan;
+  private onApplied(plan: NodesPlan, snapshot: NodesSnapshot): void {
+    const { competingTargets, callbacks } = this;
+    // A standby's plan only reports an abandoned rollout, so its record was not stored.
+    const hasStoredRecord = plan.record !== snapshot.record && !competingTargets.isStandingBy();
+    if (hasStoredRecord) competingTargets.noteWrite('record', snapshot.target);
+    this.updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);
+
+    const { warnings, alertKey } = choosePlanWarnings(plan, this.lastAlertKey);
+    for (const warning of warnings) callbacks.onWarning(warning);
+    this.lastAlertKey = alertKey;
+    callbacks.onApplied?.(plan, snapshot);
+  }
+}
+
+/** Wraps the caller's callbacks, so that an error of one ends the rollout and not the process. */
+function guardCallbacks(options: NodeRolloutOptions, guard: CallbackGuard, clock: Clock) {
+  const onWarning =
+    guard.catchRejections(options.onWarning) ?? createStderrWarner(options.lease.name, clock);
+  return {
+    onWatching: guard.catchRejections(options.onWatching),
+    onAnswer: guard.catchRejections(options.onAnswer),
+    onApplied: guard.catchRejections(options.onApplied?.bind(options)),
+    onWarning,
+    warnOutsideLoop: guard.catchThrows(onWarning),
+    isFinal: options.isFinal && requireSynchronousIsFinal(options.isFinal),
+  };
 }
 
 /** Tells other replicas that this one has stopped. If that fails, they only wait longer. */
