@@ -87,6 +87,7 @@ export { leaderLeases } from './objects/leader.js';
 export { passReadingOn, readOnce, withSharedReading } from './objects/shared-reading.js';
 export { requireKnownPolicyKeys } from './policy/check.js';
 export { overridePolicy } from './policy/policy.js';
+export { deletionWarnings, namespaceWarnings } from './policy/warnings.js';
 export { timeText } from './policy/time-zones.js';
 export { exclusiveClaims, isImpossible } from './public/drains.js';
 export {

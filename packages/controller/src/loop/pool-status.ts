@@ -1,16 +1,13 @@
 // What every driver reports about its pool: whether the rollout has ended, the reason for a
 // condition, and the warnings about the pool's policy.
 import type { Blocker, PoolPolicy, PoolStatus } from '@gardener-inplace/rollout';
-import { policyWarnings } from '@gardener-inplace/rollout/policy';
+import {
+  deletionWarnings as findDeletionWarnings,
+  namespaceWarnings as findNamespaceWarnings,
+} from '@gardener-inplace/rollout/internal';
 import type { ClusterCaches } from './cluster-caches.js';
 import type { Work } from './driver.js';
 import { namespaceOf } from './workloads.js';
-
-// `policyWarnings` asks for a driver and an orchestration type only to find the keys that have no
-// effect. The warnings in this file are the same for every driver that the loop runs, and for both
-// orchestration types.
-const anyDriver = 'machines';
-const anyOrchestrationType = 'Auto';
 
 /**
  * Returns whether a rollout has ended. It can end without its held nodes, but not while it is
@@ -34,9 +31,7 @@ export function formatReason({ code }: Blocker): string {
 
 /** Returns the warnings that a policy deletes protected pods. */
 export function deletionWarnings(policy: PoolPolicy): readonly string[] {
-  return policyWarnings(policy, anyDriver)
-    .filter(({ code }) => code === 'DELETES_PROTECTED_PODS')
-    .map(({ detail, help }) => `${detail}; ${help}`);
+  return findDeletionWarnings(policy).map(({ detail, help }) => `${detail}; ${help}`);
 }
 
 /**
@@ -50,7 +45,6 @@ export function namespaceWarnings(
   if (workloadNamespaces.length === 0) return [];
 
   const podNamespaces = [...new Set(pods.list().map(namespaceOf))];
-  const policy = { workloadNamespaces };
-  const warnings = policyWarnings(policy, anyDriver, anyOrchestrationType, podNamespaces);
+  const warnings = findNamespaceWarnings({ workloadNamespaces }, podNamespaces);
   return warnings.map(({ detail, help }) => `${detail}; ${help}`);
 }

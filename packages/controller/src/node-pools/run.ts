@@ -10,6 +10,7 @@ import {
   systemClock,
 } from '@gardener-inplace/kube-runtime';
 import type { NodeObjects, PoolPolicy } from '@gardener-inplace/rollout';
+import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { createDrainCheckPodReader } from '../loop/cached-objects.js';
 import type { ClusterCaches } from '../loop/cluster-caches.js';
 import { createLoop, type LoopOptions } from '../loop/loop.js';
@@ -72,6 +73,8 @@ export async function runNodePool<PoolPlan extends NodePoolPlan, Snapshot>(
   signal: AbortSignal,
 ): Promise<PoolPlan | undefined> {
   const { clock = systemClock, onWarning = () => undefined } = options;
+  // This throws for an invalid policy, before any request is sent.
+  resolvePolicy(kind.policy);
   for (const warning of deletionWarnings(kind.policy)) onWarning(warning);
 
   const ending = new RunEnding<PoolPlan>(signal);

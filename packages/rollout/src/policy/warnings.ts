@@ -111,7 +111,7 @@ function describeIgnoredKey({ key, why }: IgnoredKey): PolicyWarning {
  * Warns that `drainDespiteImpossibleBudgets` deletes pods, which its name does not say. The text is
  * short, because an API server may cut a long warning.
  */
-function deletionWarnings(policy: PoolPolicy): readonly PolicyWarning[] {
+export function deletionWarnings(policy: PoolPolicy): readonly PolicyWarning[] {
   if (policy.onDrainTimeout !== undefined || policy.drainPodSelector === 'none') return [];
 
   // The key is a flag or a list of budgets. `false` and an empty list override none.
@@ -128,7 +128,7 @@ function deletionWarnings(policy: PoolPolicy): readonly PolicyWarning[] {
 }
 
 /** Warns of namespaces without pods, because a mistyped entry would let a bad version pass. */
-function namespaceWarnings(
+export function namespaceWarnings(
   { workloadNamespaces = [] }: PoolPolicy,
   podNamespaces: readonly string[],
 ): readonly PolicyWarning[] {
