@@ -7,11 +7,11 @@ import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { isAnnounced } from '../calls/hooks.js';
 import type { Observation } from '../observation.js';
+import { wasUnhealthy } from '../record/unhealthy.js';
 import type { StartContext } from '../types.js';
 import { isEtcdOutageBlocker, peerGoesFirstBlocker } from './control-plane.js';
 import { askedTogetherMilliseconds, endOfWaitAfterAsking, goesAfterWorkers } from './order.js';
 import { applyGate, createQuorumGate, eligibleNodes, emptyMap, type Queue } from './queue.js';
-import { wasUnhealthy } from '../record/unhealthy.js';
 
 /**
  * Skips each of two etcd members until a user accepts the outage. This stage comes early so that

@@ -13,6 +13,7 @@ import {
   poolNamedIn,
 } from '@gardener-inplace/node-state/internal';
 import type { RolloutNode } from '../../../core/node.js';
+import { wasUnhealthy } from '../../../core/record/unhealthy.js';
 import { whyUpdateIsUnwanted } from '../../../core/steps/cancel-drain.js';
 import { releaseInAnyPhase } from '../../../core/steps/release.js';
 import type { Grant } from '../../../core/steps/select.js';
@@ -28,7 +29,6 @@ import { formatUnhealthyMark } from './memory.js';
 import { claimNamesPool } from './pool-facts.js';
 import { whyRequestIsCanceled } from './request-targets.js';
 import type { PoolRollout } from './rollout.js';
-import { wasUnhealthy } from '../../../core/record/unhealthy.js';
 
 /** Returns the pool's decisions. They may still conflict with each other. */
 export function planPoolDecisions(

@@ -11,11 +11,11 @@ import {
   poolNamedIn,
   readMarks,
 } from '@gardener-inplace/node-state/internal';
+import { unpackUnhealthyNodes, wasUnhealthy } from '../../../core/record/unhealthy.js';
 import { nameOf, own } from '../../../objects/helpers.js';
 import type { AnsweredPool } from './host-answers.js';
 import type { ObservedPool } from './requests.js';
 import { isOutOfServiceUse, type NodeUse } from './sharing/node-uses.js';
-import { unpackUnhealthyNodes, wasUnhealthy } from '../../../core/record/unhealthy.js';
 
 /**
  * Returns the names of the foreign members. Another pool either uses such a node, or has marked it

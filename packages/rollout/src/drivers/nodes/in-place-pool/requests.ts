@@ -14,6 +14,7 @@ import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, isRequestTarget, requestOn } from '@gardener-inplace/node-state/internal';
 import { activeStops } from '../../../core/observe/failed-workloads.js';
 import { classifySoak, wereCanariesTried } from '../../../core/proof/state.js';
+import { wasUnhealthy } from '../../../core/record/unhealthy.js';
 import type { NodeReport } from '../../../core/status/report.js';
 import type { PoolWarning } from '../../../core/status/warnings.js';
 import { listed, nameOf, quoted } from '../../../objects/helpers.js';
@@ -21,7 +22,6 @@ import { agentLevels, oldAgentBlocker } from './agent-levels.js';
 import type { AnsweredPool } from './host-answers.js';
 import { compareKubelet } from './host-reports.js';
 import type { StoredProgress } from './record.js';
-import { wasUnhealthy } from '../../../core/record/unhealthy.js';
 
 /** The requests that concern a pool. */
 interface PoolRequests {
