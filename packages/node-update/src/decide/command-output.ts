@@ -24,7 +24,7 @@ export function classifyCommand({ exitCode, output }: CommandResult): CommandVer
  */
 const shownOutput = 2000;
 
-/** Formats the last part of a message. Only os-update.log on the host keeps the output as it was. */
+/** Formats the last part of a message. Only os-update.log on the host has the output unchanged. */
 export function describeOutput(output: string, maxLength = shownOutput): string {
   const text = redact(output).trim();
   return text === '' ? ', without output' : quoteOutput(text.slice(-maxLength));

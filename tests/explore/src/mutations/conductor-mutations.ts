@@ -131,7 +131,7 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor waits for a node that was set aside',
     breaks: 'progress',
     file: 'rollout/core/observe/follow-node.ts',
-    find: 'context.setAside?.has(track.name)',
+    find: 'context.setAside.has(track.name)',
     replace: 'false',
     shownBy: alone({}, 'deletion'),
   },

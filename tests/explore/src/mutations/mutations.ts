@@ -289,7 +289,7 @@ export const mutations: readonly Mutation[] = [
     'wait for a node that was set aside',
     '9 progress',
     followNode,
-    ['context.setAside?.has(track.name)', 'false'],
+    ['context.setAside.has(track.name)', 'false'],
     { faults: 1 },
   ),
   mutation(

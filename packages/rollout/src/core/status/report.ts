@@ -1,6 +1,6 @@
 // Builds the parts of a report that are the same for every kind of pool: the entry of each node,
 // the notes on its drain, and the counts of the pool's unavailable nodes.
-import type { Node, Pod } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
 import type { Finding, Leader, Phase } from '@gardener-inplace/node-state';
 import type { Staging } from '@gardener-inplace/node-state/agent';
 import { holdsSlot, lint, stagingOf, taintedBy } from '@gardener-inplace/node-state/internal';
