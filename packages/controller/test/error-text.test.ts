@@ -18,6 +18,33 @@ async function catchFrom(update: () => unknown): Promise<unknown> {
 const wrap = (describe: (cause: Error & { cmd: string }) => string) => () =>
   failingCommand().catch((cause: Error & { cmd: string }) => new Error(describe(cause), { cause }));
 
+/** Builds an error as execa 9 does: the output follows `shortMessage`. */
+function execaError(ending: string): Error {
+  const command = `flash ${secret}`;
+  const shortMessage = `${ending}: ${command}`;
+  return Object.assign(new Error(`${shortMessage}\n\n${secret}`), { command, shortMessage });
+}
+
+const execaEndings = [
+  "Command's stdout was larger than 10 characters",
+  'Command was gracefully canceled with exit code 2',
+  'Command was canceled and was forcefully terminated after 5000 milliseconds',
+  'Command timed out after 200 milliseconds and was forcefully terminated after 5000 milliseconds',
+];
+
+it.each(execaEndings)("execa's output is left out after: %s", (ending) => {
+  const cause = execaError(ending);
+  expect({
+    forNode: describeErrorForNode(cause),
+    asCause: describeErrorForLog(new Error('cannot flash', { cause })),
+    repeated: describeErrorForNode(new Error(`step 2: ${cause.message}`, { cause })),
+  }).toEqual({
+    forNode: `${ending}: flash`,
+    asCause: `cannot flash: ${ending}: flash`,
+    repeated: `step 2: ${ending}: flash`,
+  });
+});
+
 it.each<[string, () => unknown, forNode: string, forLog?: string]>([
   ['execFile', failingCommand, 'sh failed with exit code 3'],
   ['exec', () => promisify(exec)(`A=${secret} false`), 'a command failed with exit code 1'],

@@ -13,6 +13,9 @@ interface CommandFields {
   readonly cmd?: unknown;
   readonly command?: unknown;
   readonly escapedCommand?: unknown;
+  readonly message?: unknown;
+  /** execa's message without the command's output. */
+  readonly shortMessage?: unknown;
   /** `exec` and `execFile` put the exit code here, and their synchronous forms into `status`. */
   readonly code?: unknown;
   readonly status?: unknown;
@@ -75,11 +78,26 @@ function formatMessage(thrown: unknown, chain: readonly unknown[]): string {
   const { message } = thrown as { readonly message?: unknown };
   if (typeof message !== 'string') return formatFields(thrown);
 
-  const text = redactMessage(withoutCommands(message, chain));
+  const text = redactMessage(withoutCommands(withoutOutput(message, chain), chain));
   const code = codeOf(thrown);
   if (!text.includes(code)) return `${text} (${code})`.trim();
   // The message of Node.js does not say how the command ended.
   return message.startsWith('Command failed: ') ? text + formatEnding(thrown) : text;
+}
+
+/**
+ * Removes the output from execa's messages, wherever a message repeats them. `redactMessage` knows
+ * only the most common ways in which execa says how a command has ended.
+ */
+function withoutOutput(message: string, errors: readonly unknown[]): string {
+  let text = message;
+  for (const error of errors) {
+    const { command, message: fullMessage, shortMessage } = Object(error) as CommandFields;
+    const isFromExeca = typeof command === 'string' && typeof shortMessage === 'string';
+    if (!isFromExeca || typeof fullMessage !== 'string' || fullMessage === '') continue;
+    text = text.split(fullMessage).join(shortMessage);
+  }
+  return text;
 }
 
 /** Reduces the commands of the errors to their program, wherever a message repeats them. */

@@ -4,7 +4,9 @@ import { isRecord } from '@gardener-inplace/api/internal';
 
 /**
  * Throws if the result is a failed response, a failed process or a rejected promise, or a list with
- * one. A message has no address, body or output, because those may hold a secret.
+ * one. The messages that are built here name at most a host, because a path, a body or an output
+ * may hold a secret. An error that the result carries, such as execa's, is thrown as it is, so pass
+ * it through `describeErrorForLog` or `describeErrorForNode` before showing it.
  */
 export function throwIfFailed(result: unknown): void {
   if (Array.isArray(result)) {
