@@ -56,7 +56,7 @@ describe('a node that has refused ten writes', () => {
       const faulty = new FaultyNodes({ monotonic: () => now }, () => undefined);
       const error = new KubeError({ code, reason: 'Unknown', message: 'no' });
       for (let count = 0; count < 10; count += 1) {
-        faulty.refused('configure', {
+        faulty.noteRefusal('configure', {
           done: false,
           write,
           why: 'no',
@@ -66,8 +66,8 @@ describe('a node that has refused ten writes', () => {
         now += Math.max(20_000, faulty.nextRetry(['a']));
       }
       now += (acceptsAfter === 'no write for a day' ? 24 * 3600 : (acceptsAfter ?? 0)) * 1000;
-      if (typeof acceptsAfter === 'number') faulty.written('candidate', [write]);
-      faulty.refused('select', { done: false, write, why: 'changed', isConflictOrGone: true });
+      if (typeof acceptsAfter === 'number') faulty.noteAccepted('candidate', [write]);
+      faulty.noteRefusal('select', { done: false, write, why: 'changed', isConflictOrGone: true });
       expect(faulty.nextRetry(['a'])).toBe(seconds * 1000);
     },
   );

@@ -29,19 +29,18 @@ interface ApplyResult {
   readonly applied: readonly Step[];
   /** The refusals for which the pool should back off. */
   readonly refusals: readonly Refusal[];
-  /** False if the pool's record, or a required step, was not stored. */
-  readonly isRecordStored: boolean;
+  /** Checks and hooks may start if the record is stored and no required step was refused. */
+  readonly mayStartCalls: boolean;
 }
 
 /** One attempt to apply a step. */
 interface StepAttempt {
   readonly step: Step;
-  /**
-   * Whether the step writes only to skipped nodes, which a plan does only to free their slots. That
-   * is expected to fail, so a refusal neither counts against the node nor slows the pool down.
-   */
-  readonly freesSkippedSlot: boolean;
   readonly signal: AbortSignal;
+  /** Called before the step's claims are sent. See `splitWrites`. */
+  readonly onLeadingWritesAccepted: (step: Step) => void;
+  /** Counts the outcome for or against the nodes. Without it, no node is judged. */
+  readonly faultyNodes?: FaultyNodes;
 }
 
 /** How often to try to free the unused slot of a node that refuses writes. */
@@ -68,37 +67,45 @@ export class StepApplier {
     const refusals: Refusal[] = [];
     const sinceFreeSlotAttempt = clock.monotonic() - this.lastFreeSlotAttempt;
     const mayFreeSlots = sinceFreeSlotAttempt >= freeSlotIntervalMilliseconds;
-    const records = new PendingRecords(steps, onRecordStored);
-    records.reportIfAllStored();
+
+    const unstoredRecords = new Set(steps.filter(({ isRecord }) => isRecord));
+    if (unstoredRecords.size === 0) onRecordStored?.();
+    // A record is one of the leading writes, so it is stored even if a node refuses its claim.
+    const onLeadingWritesAccepted = (step: Step): void => {
+      const wasRecord = unstoredRecords.delete(step);
+      if (wasRecord && unstoredRecords.size === 0) onRecordStored?.();
+    };
 
     for (const step of steps) {
-      const freesSkippedSlot = patchesOnly(step, skippedNodes);
-      if (freesSkippedSlot && !mayFreeSlots) continue;
-      if (freesSkippedSlot) this.lastFreeSlotAttempt = clock.monotonic();
+      const attempt = { step, signal, onLeadingWritesAccepted };
+      let stepRefusals: readonly Refusal[];
+      if (patchesOnly(step, skippedNodes)) {
+        // A plan writes to skipped nodes only to free their slots. That is expected to fail, so it
+        // is tried rarely, and a refusal neither counts against the node nor slows the pool down.
+        if (!mayFreeSlots) continue;
+        this.lastFreeSlotAttempt = clock.monotonic();
+        stepRefusals = await this.sendStep(attempt);
+      } else {
+        stepRefusals = await this.sendStep({ ...attempt, faultyNodes: this.faultyNodes });
+        refusals.push(...stepRefusals);
+      }
 
-      const stepRefusals = await this.sendStep({ step, freesSkippedSlot, signal }, records);
       if (stepRefusals.length === 0) {
         applied.push(step);
         this.reportApplied(step);
-        continue;
+      } else if (step.isRequired) {
+        return { applied, refusals, mayStartCalls: false };
       }
-
-      if (!freesSkippedSlot) refusals.push(...stepRefusals);
-      if (step.isRequired) return { applied, refusals, isRecordStored: false };
     }
-    return { applied, refusals, isRecordStored: records.areAllStored() };
+    return { applied, refusals, mayStartCalls: unstoredRecords.size === 0 };
   }
 
   /** Sends the writes of a step, and returns its refusals. */
-  private async sendStep(
-    attempt: StepAttempt,
-    records: PendingRecords,
-  ): Promise<readonly Refusal[]> {
+  private async sendStep(attempt: StepAttempt): Promise<readonly Refusal[]> {
     const { leadingWrites, writesByNode } = splitWrites(attempt.step);
     const leadingRefusal = await this.send(attempt, leadingWrites);
     if (leadingRefusal !== undefined) return [leadingRefusal];
-    // A record is one of the leading writes, so it is stored even if a node refuses its claim.
-    records.noteStored(attempt.step);
+    attempt.onLeadingWritesAccepted(attempt.step);
 
     const refusals: Refusal[] = [];
     for (const writes of writesByNode) {
@@ -108,30 +115,35 @@ export class StepApplier {
     return refusals;
   }
 
-  /** Sends some writes of a step, up to the first refusal, which it reports and returns. */
+  /** Sends some writes of a step, up to the first refusal, which it handles and returns. */
   private async send(attempt: StepAttempt, writes: readonly Write[]): Promise<Refusal | undefined> {
-    const { step, freesSkippedSlot, signal } = attempt;
+    const { step, signal, faultyNodes } = attempt;
     const refusal = await performWrites(writes, this.options, signal).catch((error: unknown) => {
       // The deadline may also pass between two requests. That fails like an aborted request.
       const isAbortReason = signal.aborted && error === signal.reason;
       throw isAbortReason ? createAbortError(step) : error;
     });
+    if (refusal === undefined) {
+      faultyNodes?.noteAccepted(step.kind, writes);
+      return undefined;
+    }
 
-    if (refusal !== undefined) this.reportRefused(attempt, refusal);
-    else if (!freesSkippedSlot) this.faultyNodes.written(step.kind, writes);
+    this.logRefusal(step, refusal);
+    // The rollout goes on without a dropped step, so it is no failure of the node or of the pool.
+    const isDropped = step.dropIfOptional?.(refusal) ?? false;
+    if (!isDropped) {
+      faultyNodes?.noteRefusal(step.kind, refusal);
+      this.driver.onStep?.(step, refusal);
+    }
     return refusal;
   }
 
-  private reportRefused({ step, freesSkippedSlot }: StepAttempt, refusal: Refusal): void {
+  private logRefusal({ kind, subject }: Step, refusal: Refusal): void {
     const level = refusal.isConflictOrGone ? 'debug' : 'warn';
     this.options.log[level](
-      { pool: this.pool, decision: step.kind, subject: step.subject, refusal: refusal.why },
+      { pool: this.pool, decision: kind, subject, refusal: refusal.why },
       'Decision refused',
     );
-    if (step.isDroppedAfter?.(refusal)) return;
-
-    if (!freesSkippedSlot) this.faultyNodes.refused(step.kind, refusal);
-    this.driver.onStep?.(step, refusal);
   }
 
   private reportApplied(step: Step): void {
@@ -139,31 +151,6 @@ export class StepApplier {
     this.options.events.decided(step);
     this.driver.onStep?.(step, undefined);
     step.onApplied?.();
-  }
-}
-
-/** The steps of one plan that have yet to store the pool's record. */
-class PendingRecords {
-  private readonly steps: Set<Step>;
-
-  constructor(
-    steps: readonly Step[],
-    private readonly onAllStored: (() => void) | undefined,
-  ) {
-    this.steps = new Set(steps.filter(({ isRecord }) => isRecord));
-  }
-
-  noteStored(step: Step): void {
-    const wasPending = this.steps.delete(step);
-    if (wasPending) this.reportIfAllStored();
-  }
-
-  reportIfAllStored(): void {
-    if (this.areAllStored()) this.onAllStored?.();
-  }
-
-  areAllStored(): boolean {
-    return this.steps.size === 0;
   }
 }
 

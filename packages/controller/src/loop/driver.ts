@@ -32,7 +32,7 @@ export interface LoopDriver {
   interrupted(pool: string, interruption: Interruption): InterruptionReport | undefined;
   /** Describes what the pool is updated to, for the checks and hooks whose call has no target. */
   describeTarget?(pool: string): Promise<string | undefined>;
-  /** Called after a step was applied or refused, unless its `isDroppedAfter` returns true. */
+  /** Called after a step was applied or refused, unless its `dropIfOptional` returns true. */
   onStep?(step: Step, refusal: Refusal | undefined): void;
   /**
    * Called when a plan could not be made or applied, or when a list or watch has failed. The loop
@@ -96,7 +96,7 @@ export interface LoopPlan {
   begin(): readonly Step[];
   /**
    * Returns the checks and hooks that are due, or undefined to leave the running ones alone. It is
-   * called only if the record is stored.
+   * called only if the record is stored and no required step was refused.
    */
   calls?(): readonly Call[] | undefined;
   /**
@@ -158,10 +158,10 @@ export interface Step extends Omit<Decision, 'reliesOn'> {
   /** Called when all writes of the step were accepted. */
   onApplied?(): void;
   /**
-   * Returns whether later plans leave the step out after this refusal. The refusal then does not
-   * count against a node.
+   * Called with each refusal. If the rollout can go on without the step, it has later plans leave
+   * the step out, and returns true. The refusal then reaches neither `onStep` nor a node's faults.
    */
-  isDroppedAfter?(refusal: Refusal): boolean;
+  dropIfOptional?(refusal: Refusal): boolean;
 }
 
 /** The delay that makes the loop plan a pool again at once. */

@@ -44,7 +44,7 @@ export class FaultyNodes {
   ) {}
 
   /** Counts a refused write against the node that it patches, if any. */
-  refused(decision: DecisionKind, refusal: Refusal): void {
+  noteRefusal(decision: DecisionKind, refusal: Refusal): void {
     const node = patchedNodeOf(refusal.write);
     if (node === undefined) return;
 
@@ -61,7 +61,7 @@ export class FaultyNodes {
   }
 
   /** Forgets the faults that these accepted writes disprove. */
-  written(decision: DecisionKind, writes: readonly Write[]): void {
+  noteAccepted(decision: DecisionKind, writes: readonly Write[]): void {
     for (const write of writes) {
       const node = patchedNodeOf(write);
       if (node === undefined) continue;

@@ -91,14 +91,14 @@ export class Reconciler {
     if (view !== undefined) this.options.metrics?.setStatus(this.pool, view.status);
     if (plan.view === 'gone') this.forgetPool(steps);
 
-    const { applied, refusals, isRecordStored } = await this.applier.apply(steps, {
+    const { applied, refusals, mayStartCalls } = await this.applier.apply(steps, {
       signal,
       skippedNodes,
       onRecordStored: () => {
         if (view !== undefined) this.options.events.planned(view, steps);
       },
     });
-    if (isRecordStored) this.startDueCalls(plan, pass);
+    if (mayStartCalls) this.startDueCalls(plan, pass);
     const isRefused = refusals.length > 0;
     const requestedDelay = (await plan.end({ applied, isRefused })) ?? Infinity;
 

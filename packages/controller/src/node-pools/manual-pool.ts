@@ -131,7 +131,7 @@ function buildStep({ pool, rights, onWrite }: Conductor, write: ConductorWrite |
     ...describeWrite(write, pool),
     isRecord: write.purpose === 'record',
     onApplied: () => onWrite?.(write),
-    isDroppedAfter: (refusal) => rights.noteRefusal(write, refusal),
+    dropIfOptional: (refusal) => rights.noteRefusal(write, refusal),
   };
 }
 
