@@ -19,11 +19,11 @@ it.each([
   const totals = { failures, watches: failures };
   const health = { consecutiveFailures: failures, lastFailure, totals };
   const watch = new WatchCheck({ health: () => health as never });
-  watch.check();
+  watch.poll();
 
   if (isReopened) totals.watches += 1;
-  watch.check();
+  watch.poll();
   jest.advanceTimersByTime(after);
 
-  expect(watch.check()).toBe(isBroken ? lastFailure : undefined);
+  expect(watch.poll()).toBe(isBroken ? lastFailure : undefined);
 });

@@ -115,7 +115,7 @@ export function createLoop(options: LoopOptions): Loop {
     enqueue: (pool, milliseconds) => manager.enqueue(pool, milliseconds),
     takeChange: (pool) => manager.takeChange(pool),
     onWatchFailure: (error) => manager.onWatchFailure(error),
-    addCache: (name, plural, cache) => manager.watches.add(name, plural, cache),
+    addCache: (name, plural, cache) => manager.watches.addWrittenCache(name, plural, cache),
     run: (driver, signal, cancelled) => manager.run(driver, signal, cancelled),
   };
 }
@@ -206,8 +206,8 @@ class Manager {
       log.warn({ err: error }, 'Caches could not be filled yet');
     }
 
-    // The check has to see every failure to tell when the next attempt begins.
-    this.watches.check();
+    // The checks have to see every failure to tell when the next attempt begins.
+    this.watches.pollChecks();
     this.driver?.onFailure?.(error, haveCachesSynced ? 'watch' : 'first-list');
   }
 
@@ -217,7 +217,7 @@ class Manager {
     context: ReconcileContext,
   ): Promise<ReconcileResult> {
     // The cache of a watch that stays broken would hide a canary whose pods crash.
-    const watchFailure = this.watches.check();
+    const watchFailure = this.watches.pollChecks();
     if (watchFailure !== undefined) {
       this.enqueue(pool, brokenWatchRequeueMilliseconds);
       throw watchFailure;
@@ -230,7 +230,7 @@ class Manager {
   private addReconciler(driver: LoopDriver, pool: string): Reconciler {
     const reconciler = new Reconciler(pool, driver, {
       ...this.services,
-      ownWrites: createPoolWrites(this.watches.writtenCaches, this.options.clock),
+      ownWrites: createPoolWrites(this.watches.writtenCaches(), this.options.clock),
       events: this.createEvents(pool),
       onGone: () => this.reconcilers.delete(pool),
     });
@@ -243,7 +243,7 @@ class Manager {
     const { key: pool, reconcileID, error } = report;
     if (error !== undefined) {
       // `onWatchFailure` has already logged the failure of a watch.
-      const isWatchFailure = error === this.watches.check();
+      const isWatchFailure = error === this.watches.pollChecks();
       if (!isWatchFailure) log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
       driver.onFailure?.(error, 'reconcile');
     }

@@ -16,10 +16,10 @@ export class WatchCheck {
   constructor(private readonly informer: Pick<Informer<KubeObject>, 'health'>) {}
 
   /**
-   * Returns the last failure if the watch cannot be reopened, and otherwise undefined. Call it
-   * after each failure too, so that it can tell when the next attempt has begun.
+   * Notes the informer's latest attempts, and returns the last failure if the watch cannot be
+   * reopened. Call it after each failure too, so that it can tell when the next attempt has begun.
    */
-  check(): unknown {
+  poll(): unknown {
     const { consecutiveFailures, lastFailure, totals } = this.informer.health();
     this.noteAttempts(totals);
 
