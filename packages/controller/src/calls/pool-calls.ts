@@ -11,11 +11,13 @@ import { type AnswerFacts, type Answers, CallRunner } from './runner.js';
  */
 export interface PoolCalls {
   answers(pool: string): Answers;
-  follow(pool: string, calls: readonly Call[], plannedWith: Answers): void;
+  syncWithPlan(pool: string, calls: readonly Call[], plannedWith: Answers): void;
   stop(): Promise<void>;
 }
 
 export interface PoolCallOptions extends Omit<Caller, 'describeTarget'> {
+  /** Returns the name that checks and hooks get for a key of the work queue. */
+  readonly poolNameOf: (pool: string) => string;
   /** Describes the target of a pool's rollout, for a call that has none and may need it. */
   readonly describeTarget: (pool: string) => Promise<string | undefined>;
   /** Called when a notification could not be delivered and is not tried again. */
@@ -43,7 +45,7 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
   const runners = new PoolRunners(options);
   return {
     answers: (pool) => runners.answers(pool),
-    follow: (pool, calls, plannedWith) => runners.follow(pool, calls, plannedWith),
+    syncWithPlan: (pool, calls, plannedWith) => runners.syncWithPlan(pool, calls, plannedWith),
     stop: () => runners.stop(),
   };
 }
@@ -58,10 +60,10 @@ class PoolRunners implements PoolCalls {
     this.notifier = new Notifier(options.clock, options.ending);
   }
 
-  follow(pool: string, calls: readonly Call[], plannedWith: Answers): void {
+  syncWithPlan(pool: string, calls: readonly Call[], plannedWith: Answers): void {
     const needsRunner = calls.length > 0 && !this.runners.has(pool);
     if (needsRunner && !this.isStopped) this.runners.set(pool, this.createRunner(pool));
-    this.runners.get(pool)?.follow(calls, plannedWith);
+    this.runners.get(pool)?.syncWithPlan(calls, plannedWith);
   }
 
   answers(pool: string): Answers {
@@ -84,10 +86,8 @@ class PoolRunners implements PoolCalls {
   }
 
   private make(pool: string, call: Call, signal: AbortSignal): Promise<CallResult> {
-    // The key of a pool with Machines is `namespace/name`. Other keys are just the name.
-    const poolName = pool.slice(pool.indexOf('/') + 1);
     const caller = { ...this.options, describeTarget: () => this.options.describeTarget(pool) };
-    return makeCall({ ...call, pool: poolName }, caller, signal);
+    return makeCall({ ...call, pool: this.options.poolNameOf(pool) }, caller, signal);
   }
 
   private notify(pool: string, call: Call): void {

@@ -47,11 +47,12 @@ export class CallRunner {
   }
 
   /**
-   * Starts the calls of a plan that are due. Call it once the plan's record is stored.
+   * Starts the calls of a plan that are due, and aborts the checks that it does not list. Call it
+   * once the plan's record is stored.
    *
    * @param plannedWith the results that the plan was made with.
    */
-  follow(calls: readonly Call[], plannedWith: Answers): void {
+  syncWithPlan(calls: readonly Call[], plannedWith: Answers): void {
     if (this.isStopped) return;
     const { clock, enqueue } = this.options;
     this.calls = new Map(calls.map((call) => [call.id, this.schedule(call)]));
@@ -92,7 +93,7 @@ export class CallRunner {
     if (scheduled === undefined || !sameContent(scheduled.call.action, call.action)) {
       return new ScheduledCall(call);
     }
-    scheduled.call = call;
+    scheduled.updateCall(call);
     return scheduled;
   }
 
@@ -119,8 +120,8 @@ export class CallRunner {
     for (const scheduled of batch) {
       const { call } = scheduled;
       const answer = { isOk, detail, at };
-      const facts = { isWorthReporting: scheduled.isWorthReporting(answer), output };
-      scheduled.finish(answer, now);
+      const { isWorthReporting } = scheduled.finish(answer, now);
+      const facts = { isWorthReporting, output };
       if (call.kind === 'hook' || this.isInLatestPlan(scheduled)) onAnswer(call, answer, facts);
     }
     enqueue();

@@ -16,26 +16,25 @@ export class ScheduledCall {
   dueAt = -Infinity;
   private consecutiveFailures = 0;
 
-  /** @param call is replaced by each plan that lists it, because its variables may change. */
   constructor(public call: Call) {}
+
+  /** Takes the call from a later plan that lists it too, because its variables may have changed. */
+  updateCall(call: Call): void {
+    this.call = call;
+  }
 
   /** Keeps the call from being started again before it has a result. */
   markStarted(): void {
     this.dueAt = Infinity;
   }
 
-  /** Stores a result, and schedules the next attempt. */
-  finish(answer: CallAnswer, now: number): void {
+  /** Stores a result, schedules the next attempt, and says whether to report the result. */
+  finish(answer: CallAnswer, now: number): { readonly isWorthReporting: boolean } {
+    const isWorthReporting = shouldReport(this.call, answer, this.answer);
     this.answer = answer;
     this.dueAt = now + this.delayUntilRepeat(answer);
     this.consecutiveFailures = answer.isOk ? 0 : this.consecutiveFailures + 1;
-  }
-
-  /** False for a check that has the same result as before, or that passes from the start. */
-  isWorthReporting({ isOk, detail }: CallAnswer): boolean {
-    if (this.call.kind === 'hook') return true;
-    if (isOk) return this.answer?.isOk === false;
-    return this.answer?.detail !== detail;
+    return { isWorthReporting };
   }
 
   /** A check is repeated as long as plans list it. A hook is repeated only until it succeeds. */
@@ -44,4 +43,15 @@ export class ScheduledCall {
     if (isOk) return Infinity;
     return Math.min(maxHookBackoffMilliseconds, repeatMilliseconds * 2 ** this.consecutiveFailures);
   }
+}
+
+/** False for a check that has the same result as before, or that passes from the start. */
+function shouldReport(
+  { kind }: Call,
+  answer: CallAnswer,
+  previous: CallAnswer | undefined,
+): boolean {
+  if (kind === 'hook') return true;
+  if (answer.isOk) return previous?.isOk === false;
+  return previous?.detail !== answer.detail;
 }

@@ -30,6 +30,8 @@ export interface LoopDriver {
   plan(pool: string, pass: Pass): Promise<LoopPlan>;
   /** Says how to report that a pool cannot be planned. Returns undefined if the pool is gone. */
   interrupted(pool: string, interruption: Interruption): InterruptionReport | undefined;
+  /** Returns the pool's name for checks and hooks. Default: its key in the work queue. */
+  poolNameOf?(pool: string): string;
   /** Describes what the pool is updated to, for the checks and hooks whose call has no target. */
   describeTarget?(pool: string): Promise<string | undefined>;
   /** Called after a step was applied or refused, unless its `dropIfOptional` returns true. */

@@ -276,6 +276,7 @@ class Manager {
       clock,
       log,
       enqueue: (pool) => this.enqueue(pool),
+      poolNameOf: (pool) => this.driver?.poolNameOf?.(pool) ?? pool,
       describeTarget: async (pool) =>
         this.driver?.describeTarget?.(pool) ?? calling?.describeTarget?.(),
       onUndelivered: (pool, call, detail) => this.createEvents(pool).undelivered(call, detail),

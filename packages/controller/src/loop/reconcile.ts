@@ -213,7 +213,7 @@ export class Reconciler {
   private startDueCalls(plan: LoopPlan, pass: Pass): void {
     const dueCalls = plan.calls?.();
     if (dueCalls === undefined) return;
-    this.options.calls.follow(this.pool, dueCalls, pass.facts().answers);
+    this.options.calls.syncWithPlan(this.pool, dueCalls, pass.facts().answers);
   }
 
   private scheduleHeartbeatRead(plan: LoopPlan): void {

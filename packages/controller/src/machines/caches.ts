@@ -99,6 +99,8 @@ export function createCaches(loop: Loop, control: KubeClient, namespace: string)
 const poolKey = (deployment: MachineDeployment): string =>
   `${deployment.metadata?.namespace ?? ''}/${poolNameOf(deployment)}`;
 
+export const poolNameInKey = (key: string): string => key.slice(key.indexOf('/') + 1);
+
 export function hasController({ metadata }: CheckedObject<unknown>): boolean {
   return metadata.ownerReferences?.some(({ controller }) => controller) === true;
 }

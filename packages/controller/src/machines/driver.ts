@@ -9,7 +9,7 @@ import { type LoopDriver, type LoopPlan, type Pass, poolIsGone } from '../loop/d
 import type { Loop } from '../loop/loop.js';
 import { createShootInfoReader, type ShootInfoReader } from '../loop/shoot-info.js';
 import { AgentChecksums, AgentVersions } from './agent-secrets.js';
-import { type Caches, index } from './caches.js';
+import { type Caches, index, poolNameInKey } from './caches.js';
 import { ControlPlaneTurns } from './control-plane-turn.js';
 import { followMachines, poolsOfNode } from './enqueue.js';
 import { buildPlan, planWithoutPolicy } from './plan.js';
@@ -43,6 +43,7 @@ export function createMachineDriver(loop: Loop, options: MachineDriverOptions): 
 
   return {
     plan: (key, pass) => planner.plan(key, pass),
+    poolNameOf: poolNameInKey,
     describeTarget: (key) => describeTarget(caches, key, versions),
     interrupted(key) {
       const objects = readPoolObjects(caches, key);

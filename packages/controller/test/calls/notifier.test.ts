@@ -143,6 +143,7 @@ it('counts the hooks of all pools with the same Secret as one chat', async () =>
     enqueue: ignore,
     count: ignore,
     onUndelivered: ignore,
+    poolNameOf: (pool) => pool,
     describeTarget: async () => undefined,
     target: {
       get: (resource, reference) => {
@@ -156,7 +157,11 @@ it('counts the hooks of all pools with the same Secret as one chat', async () =>
     cpu: 'ops/slack',
     arm: 'ops/teams',
   })) {
-    calls.follow(pool, [checkOf({ secret, notification: true }, { kind: 'hook', name: pool })], {});
+    calls.syncWithPlan(
+      pool,
+      [checkOf({ secret, notification: true }, { kind: 'hook', name: pool })],
+      {},
+    );
   }
   await clock.advance(0);
   expect(asked).toEqual(['slack', 'teams']);

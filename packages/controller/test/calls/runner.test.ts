@@ -39,7 +39,7 @@ function start() {
         });
       }),
   });
-  const plan = (...calls: readonly Call[]): void => runner.follow(calls, runner.answers());
+  const plan = (...calls: readonly Call[]): void => runner.syncWithPlan(calls, runner.answers());
   return { clock, runner, made, observed, plan, ids: () => made.map(({ id }) => id) };
 }
 
@@ -66,7 +66,7 @@ it.each([check('a'), hook('a')])(
     const earlier = runner.answers();
     await made[0]!.end(false);
     await clock.advance(3_600_000);
-    runner.follow([call], earlier);
+    runner.syncWithPlan([call], earlier);
     expect(ids()).toEqual(['a']);
     plan(call);
     expect(ids()).toEqual(['a', 'a']);
