@@ -111,6 +111,8 @@ export async function parseControllerConfig(
   name: string,
 ): Promise<ControllerConfig> {
   const config = controllerConfigFormat.parse(content, name);
+  // `parse` has thrown for an invalid policy, so this check fails only if there is no policy. It is
+  // repeated for its value, which is in the canonical form, with `48h` for `2d`.
   const policy = checkPolicy(config.policy);
   return policy.ok ? ({ ...config, policy: policy.value } as ControllerConfig) : config;
 }

@@ -127,7 +127,9 @@ describe('an outage', () => {
   it('begins anew after two quiet minutes, as in a slow first list', () => {
     const times = [0, 1, 2, 5, 6].map(minutes);
     const outage = createOutage({ monotonic: () => times.shift()! });
-    expect(Array.from({ length: 5 }, () => outage.failed())).toEqual([0, 1, 2, 0, 1].map(minutes));
+    expect(Array.from({ length: 5 }, () => outage.noteFailure())).toEqual(
+      [0, 1, 2, 0, 1].map(minutes),
+    );
   });
 });
 

@@ -8,7 +8,7 @@ it('drains that end for different reasons get different actions, and so do not s
   const outlets = { log: { warn: () => undefined }, recorder };
   const events = new PoolEvents('gpu', outlets as never, new Map() as never);
   for (const why of ['a pod crashes', 'a hold has canceled its drain', 'a pod crashes']) {
-    events.decided({ kind: 'give-up', subject: 'Node/a', why } as never);
+    events.reportStep({ kind: 'give-up', subject: 'Node/a', why } as never);
   }
   expect(actions.map((action) => actions.indexOf(action))).toEqual([0, 1, 0]);
 });

@@ -148,7 +148,7 @@ export class StepApplier {
 
   private reportApplied(step: Step): void {
     this.options.metrics?.countDecision(step.kind);
-    this.options.events.decided(step);
+    this.options.events.reportStep(step);
     this.driver.onStep?.(step, undefined);
     step.onApplied?.();
   }

@@ -39,7 +39,7 @@ export class PoolEvents {
   }
 
   /** Reports what has changed since the last plan. */
-  planned(view: PoolView, steps: readonly Step[]): void {
+  reportPlan(view: PoolView, steps: readonly Step[]): void {
     const before = this.lastPlan?.reported ?? inferReportedState(view, steps);
     const after = nextReportedState(before, view, steps);
     const nodeReference = (name: string): KubeObject => this.nodeReference(name);
@@ -53,18 +53,18 @@ export class PoolEvents {
   }
 
   /** Reports a step that was applied. */
-  decided(step: Step): void {
+  reportStep(step: Step): void {
     this.writer.writeDecision(step, this.describeStep(step));
   }
 
   /** Reports that the pool cannot be planned and needs manual action, once until the next plan. */
-  interrupted(regarding: KubeObject, blocker: Blocker): void {
+  reportInterruption(regarding: KubeObject, blocker: Blocker): void {
     if (!this.isInterruptionReported) this.writer.write(buildStopEvent(regarding, blocker));
     this.isInterruptionReported = true;
   }
 
   /** Reports a node that keeps refusing writes. */
-  unwritable(node: string, cause: string): void {
+  reportUnwritable(node: string, cause: string): void {
     this.writer.write({
       kind: observedEvents.nodeUnwritable,
       regarding: this.nodeReference(node),
@@ -73,7 +73,7 @@ export class PoolEvents {
   }
 
   /** Reports a notification that is not tried again. */
-  undelivered({ name, when, node }: Call, detail: string): void {
+  reportUndelivered({ name, when, node }: Call, detail: string): void {
     this.writer.write({
       kind: observedEvents.notificationFailed,
       regarding: this.nodeReference(node),

@@ -24,7 +24,7 @@ export class FailingReads {
     this.outage = createOutage(clock);
   }
 
-  succeeded(): void {
+  noteSuccess(): void {
     this.outage.end();
   }
 
@@ -33,10 +33,10 @@ export class FailingReads {
    *
    * @param attemptedRead completes "it cannot …", because the server's error need not name the read
    */
-  failed(error: unknown, attemptedRead: string): Interruption | undefined {
+  noteFailure(error: unknown, attemptedRead: string): Interruption | undefined {
     if (!isKubeError(error)) return undefined;
 
-    const duration = this.outage.failed();
+    const duration = this.outage.noteFailure();
     if (duration < reportAfterMilliseconds) return undefined;
     return {
       blocker: buildBlocker(error, attemptedRead),

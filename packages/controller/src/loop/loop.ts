@@ -279,7 +279,8 @@ class Manager {
       poolNameOf: (pool) => this.driver?.poolNameOf?.(pool) ?? pool,
       describeTarget: async (pool) =>
         this.driver?.describeTarget?.(pool) ?? calling?.describeTarget?.(),
-      onUndelivered: (pool, call, detail) => this.createEvents(pool).undelivered(call, detail),
+      onUndelivered: (pool, call, detail) =>
+        this.createEvents(pool).reportUndelivered(call, detail),
       count: (pool, call, isOk) => this.services.metrics?.countCall(pool, call, isOk),
     });
   }

@@ -75,8 +75,8 @@ export function createOptionalInformer<T extends KubeObject>(
     ...watch.informer,
     start: (signal) => watch.start(signal),
     synced: watch.synced,
-    hasSynced: () => watch.isRefused() || watch.informer.hasSynced(),
-    isReadable: () => !watch.isRefused() && watch.informer.hasSynced(),
+    hasSynced: () => watch.recheckRefusal() || watch.informer.hasSynced(),
+    isReadable: () => !watch.recheckRefusal() && watch.informer.hasSynced(),
     health: () => watch.health(),
   };
 }
@@ -116,8 +116,8 @@ class OptionalWatch<T extends KubeObject> {
     await this.informer.start(signal);
   }
 
-  /** Returns whether a confirmed refusal still holds. Forgets it once the informer works again. */
-  isRefused(): boolean {
+  /** Forgets a confirmed refusal if the informer works again. Returns whether one still holds. */
+  recheckRefusal(): boolean {
     if (this.refusal === 'none' || this.refusal === 'confirming') return false;
 
     const isWorking = this.informer.hasSynced() && this.informer.health().consecutiveFailures === 0;
@@ -131,7 +131,7 @@ class OptionalWatch<T extends KubeObject> {
     return {
       ...(!this.informer.hasSynced() && { stalledMilliseconds }),
       ...this.informer.health(),
-      ...(this.isRefused() && { hasSynced: true, refusedMilliseconds: 0 }),
+      ...(this.recheckRefusal() && { hasSynced: true, refusedMilliseconds: 0 }),
     };
   }
 
@@ -148,7 +148,7 @@ class OptionalWatch<T extends KubeObject> {
       this.options.onFailure(error);
       return;
     }
-    if (!this.isRefused() && this.refusal !== 'confirming') void this.confirmRefusal(error);
+    if (!this.recheckRefusal() && this.refusal !== 'confirming') void this.confirmRefusal(error);
   }
 
   private async confirmRefusal(refusal: KubeError): Promise<void> {

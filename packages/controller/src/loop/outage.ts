@@ -11,7 +11,7 @@ import {
 /** Measures how long requests have been failing. */
 export interface Outage {
   /** Notes a failure, and returns the milliseconds since the outage began. */
-  failed(): number;
+  noteFailure(): number;
   /** Notes a success, so that the next failure begins a new outage. */
   end(): void;
 }
@@ -29,7 +29,7 @@ export function createOutage(clock: Pick<Clock, 'monotonic'>): Outage {
   let firstFailureAt = 0;
   let lastFailureAt = -Infinity;
   return {
-    failed() {
+    noteFailure() {
       const now = clock.monotonic();
       if (now - lastFailureAt > outageGapMilliseconds) firstFailureAt = now;
       lastFailureAt = now;

@@ -21,8 +21,8 @@ export interface PoolWrites {
     uid: string,
     write: () => Promise<void>,
   ): Promise<void>;
-  /** Returns whether a cache has yet to show one of these writes. */
-  isBehind(): boolean;
+  /** Forgets the writes that the caches show. Returns whether a cache has yet to show one. */
+  recheckPending(): boolean;
 }
 
 /** After this long, a cache is trusted again even if it has not shown a deletion. */
@@ -64,7 +64,7 @@ export function createPoolWrites(
       );
     },
 
-    isBehind() {
+    recheckPending() {
       for (const [object, isCacheBehind] of expectations) {
         if (!isCacheBehind()) expectations.delete(object);
       }

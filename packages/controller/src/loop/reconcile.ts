@@ -67,7 +67,9 @@ export class Reconciler {
     private readonly options: ReconcilerOptions,
   ) {
     const { clock, events } = options;
-    this.faultyNodes = new FaultyNodes(clock, (node, cause) => events.unwritable(node, cause));
+    this.faultyNodes = new FaultyNodes(clock, (node, cause) =>
+      events.reportUnwritable(node, cause),
+    );
     this.failingReads = new FailingReads(clock);
     this.applier = new StepApplier(pool, driver, this.faultyNodes, options);
   }
@@ -75,7 +77,8 @@ export class Reconciler {
   /** Reads, plans, applies and requeues. A rejection makes the work queue retry with a backoff. */
   async reconcile({ signal }: ReconcileContext): Promise<ReconcileResult> {
     // A plan from a cache that lacks our last writes would repeat them.
-    if (this.options.ownWrites.isBehind()) return requeueAfter(lostEventRequeueMilliseconds);
+    const isCacheBehind = this.options.ownWrites.recheckPending();
+    if (isCacheBehind) return requeueAfter(lostEventRequeueMilliseconds);
 
     const wasIdle = this.isIdle();
     const heartbeats = wasIdle ? undefined : await this.readHeartbeats(signal);
@@ -95,7 +98,7 @@ export class Reconciler {
       signal,
       skippedNodes,
       onRecordStored: () => {
-        if (view !== undefined) this.options.events.planned(view, steps);
+        if (view !== undefined) this.options.events.reportPlan(view, steps);
       },
     });
     if (mayStartCalls) this.startDueCalls(plan, pass);
@@ -116,7 +119,7 @@ export class Reconciler {
     try {
       return await this.options.heartbeats.read(signal);
     } catch (error) {
-      await this.reportFailedRead(error, 'list the Leases in kube-node-lease', signal);
+      await this.handleFailedRead(error, 'list the Leases in kube-node-lease', signal);
       throw error;
     }
   }
@@ -155,21 +158,21 @@ export class Reconciler {
       if (reliesOn !== undefined && reliesOn.nodes.length > 0) {
         plan = await reliesOn.replan(createLiveRead(target, readPod, reliesOn.nodes, pass.signal));
       }
-      this.failingReads.succeeded();
+      this.failingReads.noteSuccess();
       return plan;
     } catch (error) {
-      await this.reportFailedRead(error, "read the pool's objects", pass.signal);
+      await this.handleFailedRead(error, "read the pool's objects", pass.signal);
       throw error;
     }
   }
 
-  /** Once reads have kept failing, says so in the metrics, in an Event and in the pool's status. */
-  private async reportFailedRead(
+  /** Notes a failed read. Once reads keep failing, the metrics, an Event and the status say so. */
+  private async handleFailedRead(
     error: unknown,
     attemptedRead: string,
     signal: AbortSignal,
   ): Promise<void> {
-    const interruption = this.failingReads.failed(error, attemptedRead);
+    const interruption = this.failingReads.noteFailure(error, attemptedRead);
     if (interruption === undefined) return;
 
     const report = this.driver.interrupted(this.pool, interruption);
@@ -181,7 +184,7 @@ export class Reconciler {
 
     const { metrics, events } = this.options;
     metrics?.setInterrupted(this.pool, interruption);
-    if (interruption.needsPerson) events.interrupted(report.regarding, interruption.blocker);
+    if (interruption.needsPerson) events.reportInterruption(report.regarding, interruption.blocker);
     try {
       await this.applier.apply(report.steps ?? [], { signal, skippedNodes: [] });
     } catch {

@@ -119,7 +119,7 @@ async function recordAttempt(start: NodeStart, node: Node, target: string): Prom
   start.state = forgetConflictingOrder(start.state, node);
 
   const { phase, marks } = decodeNode(node);
-  const previousCall = await start.previousCallWatch.read({
+  const previousCall = await start.previousCallWatch.poll({
     started: marks.attempt?.started,
     isUpdating: phase === 'Updating',
   });

@@ -32,10 +32,10 @@ export class ConductorRights {
   }
 
   /**
-   * Whether the conductor may cordon nodes and evict pods. Otherwise it only selects nodes, and
-   * Gardener's drain of them ends in force.
+   * Sends an access review if one is due, and returns whether the conductor may cordon nodes and
+   * evict pods. Otherwise it only selects nodes, and Gardener's drain of them ends in force.
    */
-  async mayDrain(evictions: Facts['evictions']): Promise<boolean> {
+  async reviewDrainRights(evictions: Facts['evictions']): Promise<boolean> {
     const { target, clock } = this.options;
     if (this.isReviewDue(evictions)) {
       // A server that has just restarted denies everything for a moment, so a right that was there

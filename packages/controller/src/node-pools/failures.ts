@@ -131,7 +131,7 @@ export class FailureHandler {
     const leaseMissing = new StartError('LEASE_MISSING', { where: `pool ${pool}`, detail, help });
 
     const wasNeverAllowed =
-      !this.hasSeenLease && this.deniedCreation.failed() >= deniedCreationMilliseconds;
+      !this.hasSeenLease && this.deniedCreation.noteFailure() >= deniedCreationMilliseconds;
     if (wasNeverAllowed) ending.endWithError(leaseMissing);
     else this.waitOut(leaseMissing, `${detail}; ${help}`, why);
   }
@@ -143,7 +143,8 @@ export class FailureHandler {
     if (isBusy()) this.outage.end();
 
     const mayRetry = !ending.signal.aborted && !isDryRun;
-    if (!mayRetry || this.outage.failed() >= outageMilliseconds) return ending.endWithError(error);
+    if (!mayRetry || this.outage.noteFailure() >= outageMilliseconds)
+      return ending.endWithError(error);
     this.notReadyReason = notReadyReason;
     onWarning(`${redact(warning)}; retrying`);
   }

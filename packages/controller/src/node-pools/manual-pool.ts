@@ -74,7 +74,7 @@ async function planPool(
   const snapshot = buildSnapshot(conductor, objects, facts, replicas);
 
   // Without eviction responses, the planner selects nodes and does not drain them.
-  const mayDrain = await rights.mayDrain(facts.evictions);
+  const mayDrain = await rights.reviewDrainRights(facts.evictions);
   const evictions = mayDrain ? facts.evictions : undefined;
   const fullPlan = planConductor({ ...snapshot, evictions }, policy, facts.now);
 

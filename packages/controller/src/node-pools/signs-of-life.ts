@@ -112,7 +112,7 @@ export class PreviousCallWatch {
   constructor(private readonly options: WatchOptions) {}
 
   /** Reads and judges the node's note. If its process is silent, reports that in the Lease. */
-  async read({ started, isUpdating }: LastAttempt): Promise<PreviousCall> {
+  async poll({ started, isUpdating }: LastAttempt): Promise<PreviousCall> {
     const { node, timeoutMilliseconds, signal, lease, pendingNotes, clock } = this.options;
     const keys = callKeysOf(node);
     const history = { silence: this.silence, lastWriteAt: lease.lastWriteAt };
