@@ -73,13 +73,13 @@ describe('a change causes a plan', () => {
     ['another budget', (filter) => filter.matchesBudget(budget('ops')), false, false],
   ])('%s', (_, matches, duringRollout, afterRollout) => {
     const filter = new ChangeFilter({ pool: 'gpu' });
-    filter.follow({
+    filter.setDependencies({
       nodes: new Set(['a']),
       namespaces: new Set(['lab']),
       workloads: new Set(['web']),
     });
     expect(matches(filter)).toBe(duringRollout);
-    filter.followOnlyMembers();
+    filter.clearDependencies();
     expect(matches(filter)).toBe(afterRollout);
   });
 });

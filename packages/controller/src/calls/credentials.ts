@@ -29,6 +29,7 @@ type Values = Partial<Record<Key, string>>;
 const maxFileBytes = 1024 * 1024;
 
 const visibleAscii = /^[!-~]+$/;
+const finalLineBreak = /\r?\n$/;
 
 /**
  * Reads the credentials that a check or hook names. They are not cached, so that a rotation needs
@@ -157,6 +158,6 @@ function buildAuthorization({ token, username, password }: Values): string | und
   if (token !== undefined) return `Bearer ${token.trim()}`;
   if (username === undefined || password === undefined) return undefined;
 
-  const login = `${username.trim()}:${password.replace(/\r?\n$/, '')}`;
+  const login = `${username.trim()}:${password.replace(finalLineBreak, '')}`;
   return `Basic ${Buffer.from(login).toString('base64')}`;
 }

@@ -38,6 +38,9 @@ export interface CallResult extends Omit<CallAnswer, 'at'> {
 /** A busy process may notice a response a little after the timeout. */
 const timeoutSlackMilliseconds = 2000;
 
+/** Matches `$(TARGET)`, and `$(KUBERNETES_VERSION)`, which can come from the target. */
+const targetVariable = /TARGET|_VERSION/;
+
 /** Makes one call. It never rejects, and ends at the call's timeout or when the signal aborts. */
 export async function makeCall(
   call: PoolCall,
@@ -194,6 +197,5 @@ async function withTarget(
 function mayUseTarget({ kind, action }: PoolCall, address: string | undefined): boolean {
   // The default body of a hook and the environment of a command contain the target.
   if (kind === 'hook' || action.command !== undefined) return true;
-  // A check may name `$(TARGET)`, or `$(KUBERNETES_VERSION)`, which can come from the target.
-  return /TARGET|_VERSION/.test(JSON.stringify([action, address]));
+  return targetVariable.test(JSON.stringify([action, address]));
 }

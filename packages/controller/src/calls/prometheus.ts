@@ -8,6 +8,7 @@ const maxAlertNameLength = 50;
 
 /** Matches the end of a base address that already has the query path, or trailing slashes. */
 const optionalQueryPath = /(\/api\/v1\/query)?\/*$/;
+const unsafeCharacter = /[^\p{L}\p{N} _.:-]/gu;
 
 /**
  * Builds the address of an instant query. The base keeps its path and parameters, which select a
@@ -103,5 +104,5 @@ function alertNameOf(series: unknown): string {
 function sanitizeAlertName(name: string): string {
   const isTooLong = name.length > maxAlertNameLength;
   const short = isTooLong ? `${name.slice(0, maxAlertNameLength - '...'.length)}...` : name;
-  return short.replace(/[^\p{L}\p{N} _.:-]/gu, '?');
+  return short.replace(unsafeCharacter, '?');
 }

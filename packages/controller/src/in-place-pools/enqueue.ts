@@ -5,7 +5,12 @@ import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/internal'
 import type { Informer } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { nodesInRecord } from '@gardener-inplace/rollout/internal';
-import { type ClusterCaches, follow, isInUpdate, nodeNameOf } from '../loop/cluster-caches.js';
+import {
+  type ClusterCaches,
+  enqueueOnChange,
+  isInUpdate,
+  nodeNameOf,
+} from '../loop/cluster-caches.js';
 import type { Loop } from '../loop/loop.js';
 import { isConditionTrue } from './interrupted-status.js';
 
@@ -17,7 +22,7 @@ const orphanedNodesDelayMilliseconds = 2000;
 /** Enqueues the pools after the changes that the loop itself does not follow. */
 export function followPools(loop: Loop, pools: Informer<InPlacePool>): void {
   // Pools depend on each other through `after`, shared nodes and the control plane.
-  follow(pools, loop.enqueue, {
+  enqueueOnChange(pools, loop.enqueue, {
     poolsOf: (pool) => [
       ...orderAfterChange(pools.list().map(nameOf), nameOf(pool)),
       orphanedNodesKey,

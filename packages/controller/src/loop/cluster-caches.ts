@@ -81,11 +81,11 @@ export function followCluster(
   driver: LoopDriver,
   enqueue: Enqueue,
 ): void {
-  follow(nodes, enqueue, {
+  enqueueOnChange(nodes, enqueue, {
     poolsOf: (node) => driver.poolsOfNode(node),
     matters: hasRelevantChange,
   });
-  follow(pods, enqueue, {
+  enqueueOnChange(pods, enqueue, {
     poolsOf: (pod) => driver.poolsOfPod(pod),
     matters: hasPodChanged,
     delayOf: (pod) => {
@@ -94,11 +94,11 @@ export function followCluster(
       return isOnCordonedNode ? 0 : batchMilliseconds;
     },
   });
-  follow(budgets, enqueue, {
+  enqueueOnChange(budgets, enqueue, {
     poolsOf: (budget) => driver.poolsOfBudget(budget),
     delayOf: () => batchMilliseconds,
   });
-  follow(slices, enqueue, {
+  enqueueOnChange(slices, enqueue, {
     poolsOf: ({ spec }) => {
       const node = nodes.get(spec?.nodeName ?? '');
       return node === undefined ? [] : driver.poolsOfNode(node);
@@ -107,7 +107,7 @@ export function followCluster(
   });
 }
 
-interface FollowOptions<T> {
+interface EnqueueOptions<T> {
   /** Maps an object to the pools that it affects. */
   readonly poolsOf: (object: T) => readonly string[];
   /** Filters updates. Default: every update matters. */
@@ -117,10 +117,10 @@ interface FollowOptions<T> {
 }
 
 /** Enqueues the pools that a changed object belongs to, or has just left. */
-export function follow<T extends KubeObject>(
+export function enqueueOnChange<T extends KubeObject>(
   cache: Informer<T>,
   enqueue: Enqueue,
-  { poolsOf, matters = () => true, delayOf }: FollowOptions<T>,
+  { poolsOf, matters = () => true, delayOf }: EnqueueOptions<T>,
 ): void {
   function enqueueAll(pools: Iterable<string>, object: T): void {
     for (const pool of pools) enqueue(pool, delayOf?.(object));

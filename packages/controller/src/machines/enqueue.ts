@@ -2,7 +2,7 @@
 // to be reconciled.
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
-import { type Enqueue, follow, poolNamesOf } from '../loop/cluster-caches.js';
+import { type Enqueue, enqueueOnChange, poolNamesOf } from '../loop/cluster-caches.js';
 import {
   type Caches,
   hasController,
@@ -16,17 +16,17 @@ import {
 
 /** Enqueues the pools that a changed deployment, set or machine may affect. */
 export function followMachines(caches: Caches, enqueue: Enqueue): void {
-  follow(caches.deployments, enqueue, {
+  enqueueOnChange(caches.deployments, enqueue, {
     // The sets of a deployment that is gone may now be orphaned.
     poolsOf: (deployment) => [
       deployment.poolKey,
       ...ownedBy(caches.machineSets, deployment).flatMap((set) => poolsOfSet(caches, set)),
     ],
   });
-  follow(caches.machineSets, enqueue, {
+  enqueueOnChange(caches.machineSets, enqueue, {
     poolsOf: (set) => [...poolsOfSet(caches, set), ...poolsThatMayAdopt(caches, set)],
   });
-  follow(caches.machines, enqueue, {
+  enqueueOnChange(caches.machines, enqueue, {
     poolsOf: (machine) => [
       ...poolsOfMachine(caches, machine),
       ...poolsThatMayAdopt(caches, machine),

@@ -22,12 +22,12 @@ export class ChangeFilter {
 
   constructor(private readonly labels: Labels) {}
 
-  follow(dependencies: Dependencies): void {
+  setDependencies(dependencies: Dependencies): void {
     this.dependencies = dependencies;
   }
 
-  /** Lets only changes of the pool's own nodes through, until the next `follow`. */
-  followOnlyMembers(): void {
+  /** Lets only changes of the pool's own nodes through, until the next `setDependencies`. */
+  clearDependencies(): void {
     this.dependencies = undefined;
   }
 

@@ -224,7 +224,7 @@ class Passes<PoolPlan extends NodePoolPlan, Snapshot> {
     if (lacksRequiredStep) return undefined;
 
     this.schedule.noteApplied();
-    if (plan.poolStatus.state === 'done') this.changes.followOnlyMembers();
+    if (plan.poolStatus.state === 'done') this.changes.clearDependencies();
     this.options.onApplied(plan, snapshot);
     if (isRefused) return undefined;
 

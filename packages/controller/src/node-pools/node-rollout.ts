@@ -131,7 +131,7 @@ class NodeRollout {
     // A standby's plan only reports an abandoned rollout, so its record was not stored.
     const hasStoredRecord = plan.record !== snapshot.record && !competingTargets.isStandingBy();
     if (hasStoredRecord) competingTargets.noteWrite('record', snapshot.target);
-    this.updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);
+    this.updates?.startDueUpdates(snapshot.target, snapshot.nodes as readonly Node[]);
 
     const { warnings, alertKey } = choosePlanWarnings(plan, this.lastAlertKey);
     for (const warning of warnings) callbacks.onWarning(warning);

@@ -157,7 +157,7 @@ export class NodePoolReader {
     const names = new Set(nodes.map(nameOf));
     const stored = this.source.storedIn(lease);
     const { workloads, ...objects } = collectPoolWorkloads(this.loop.caches, names, stored);
-    this.changes.follow({
+    this.changes.setDependencies({
       nodes: names,
       namespaces: new Set(objects.pods.map(namespaceOf)),
       workloads: this.source.policy.waitForPods ? workloads : new Set(),
@@ -200,9 +200,11 @@ export function lastOfEachName(nodes: readonly Node[]): readonly Node[] {
   return [...nodesByName.values()];
 }
 
+const lastNamePart = /-[^-]*$/;
+
 /**
  * Identifies a pod's controller without the last part of its name, so that all ReplicaSets of a
  * Deployment have the same key.
  */
 const podFamilyKey = (pod: CheckedObject<Pod>): string =>
-  `${pod.metadata.namespace}/${controllerOf(pod)?.name?.replace(/-[^-]*$/, '')}`;
+  `${pod.metadata.namespace}/${controllerOf(pod)?.name?.replace(lastNamePart, '')}`;

@@ -57,7 +57,7 @@ export class Updates {
   }
 
   /** Takes the target and the nodes of a plan. A node is read again before it is updated. */
-  follow(target: string, nodes: readonly Node[]): void {
+  startDueUpdates(target: string, nodes: readonly Node[]): void {
     this.wantedTarget = target;
     for (const node of nodes) {
       if (!this.tasks.has(nameOf(node)) && isDueForUpdate(node)) this.startTask(nameOf(node));
