@@ -143,8 +143,9 @@ export class FailureHandler {
     if (isBusy()) this.outage.end();
 
     const mayRetry = !ending.signal.aborted && !isDryRun;
-    if (!mayRetry || this.outage.noteFailure() >= outageMilliseconds)
+    if (!mayRetry || this.outage.noteFailure() >= outageMilliseconds) {
       return ending.endWithError(error);
+    }
     this.notReadyReason = notReadyReason;
     onWarning(`${redact(warning)}; retrying`);
   }
