@@ -19,7 +19,10 @@ export interface KubeClientOptions {
    * Files are read again when they change, for new credentials of the same context and server.
    */
   readonly kubeconfig?: KubeconfigSource | KubeConfigShape | undefined;
-  /** The kubeconfig context to use. Default: the current one. */
+  /**
+   * The kubeconfig context to use. A `KubeConfig` object is switched to it, so give each client its
+   * own. Default: the current one.
+   */
   readonly context?: string | undefined;
   /** Address and credentials of the server, instead of a kubeconfig. */
   readonly server?: ServerOptions | undefined;

@@ -4,7 +4,7 @@ import type { Access, Credentials, TlsFacts } from './access.js';
 import { readClusterInfo, type DescribedCluster } from './cluster-info.js';
 import { ExecCredentialSource, withExecCredential } from './exec-credential.js';
 import { type ExecPlugin, isAttended } from './exec-plugin.js';
-import { serverUrl } from './server.js';
+import { parseServerUrl } from './server.js';
 import { SingleFlight } from './single-flight.js';
 
 /**
@@ -81,7 +81,8 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environmen
   };
 
   return {
-    server: serverUrl(cluster.server, cluster.skipTLSVerify === true),
+    // For the library, `skipTLSVerify` is also the consent to plain HTTP.
+    server: parseServerUrl(cluster.server, { allowsRemoteHttp: cluster.skipTLSVerify === true }),
     proxyUrl: cluster.proxyUrl,
     isAttended: plugin !== undefined && isAttended(plugin),
     credentials: ({ rejected }) => applying.run(() => asCredentialError(apply(rejected))),

@@ -6,6 +6,7 @@ import { isKubeError, KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
 import { type KubeconfigTarget, loadKubeconfigs, resolveTarget } from './kubeconfig.js';
+import { accessToTarget } from './target-access.js';
 
 /** The files that were named, or else those that kubectl would read. */
 export const kubeconfigPaths = (named: string | undefined, env: Environment): readonly string[] => {
@@ -40,7 +41,7 @@ async function inFile<T>(kubeconfig: string, step: () => T | Promise<T>): Promis
 
 /**
  * Access through kubeconfig files that may be renewed while the program runs. Undefined if none of
- * them exists, or if they name no context and `isOptional` is set.
+ * them exists, or if they name no context and the caller has a fallback.
  *
  * The context, the server's address and its proxy stay those of the start:
  * `kubectl config use-context` must not move a running program to another cluster, nor send another
@@ -49,19 +50,22 @@ async function inFile<T>(kubeconfig: string, step: () => T | Promise<T>): Promis
  */
 export const accessThroughFiles = async (
   paths: readonly string[],
-  wantedContext: string | undefined,
-  open: (target: KubeconfigTarget) => Promise<Access>,
-  isOptional = false,
+  options: {
+    readonly context: string | undefined;
+    readonly env: Environment;
+    readonly hasFallback?: boolean;
+  },
 ): Promise<Access | undefined> => {
+  const { env, hasFallback = false } = options;
   const fingerprint = await fingerprintFiles(paths);
   const config = await loadKubeconfigs(paths);
   if (config === undefined) return undefined;
-  const context = wantedContext ?? config['current-context'];
-  if (context === undefined && isOptional) return undefined;
+  const context = options.context ?? config['current-context'];
+  if (context === undefined && hasFallback) return undefined;
   const kubeconfig = paths.filter((path) => existsSync(path)).join(delimiter);
   const target = await inFile(kubeconfig, () => resolveTarget(config, context));
-  const access = await inFile(kubeconfig, () => open(target));
-  const files = new KubeconfigReloader({ paths, context, open }, fingerprint, { target, access });
+  const access = await inFile(kubeconfig, () => accessToTarget(target, env));
+  const files = new KubeconfigReloader({ paths, context, env }, fingerprint, { target, access });
 
   return {
     ...access,
@@ -70,7 +74,7 @@ export const accessThroughFiles = async (
       return files.access.isAttended === true;
     },
     credentials: async (request) => {
-      await files.refresh(request.rejected);
+      await files.refresh(request);
       return inFile(kubeconfig, () => files.access.credentials(request));
     },
     abandon: () => files.access.abandon?.(),
@@ -86,7 +90,7 @@ class KubeconfigReloader {
     private readonly source: {
       readonly paths: readonly string[];
       readonly context: string | undefined;
-      readonly open: (target: KubeconfigTarget) => Promise<Access>;
+      readonly env: Environment;
     },
     /** Of the files when they were last read. Undefined for a pipe, which is never read again. */
     private fingerprint: string | undefined,
@@ -97,14 +101,14 @@ class KubeconfigReloader {
     return this.current.access;
   }
 
-  refresh(rejected: boolean): Promise<void> {
-    this.lastReload = this.lastReload.then(() => this.reload(rejected)).catch(() => undefined);
+  refresh(request: { readonly rejected: boolean }): Promise<void> {
+    this.lastReload = this.lastReload.then(() => this.reload(request)).catch(() => undefined);
     return this.lastReload;
   }
 
-  private async reload(rejected: boolean): Promise<void> {
+  private async reload({ rejected }: { readonly rejected: boolean }): Promise<void> {
     if (this.fingerprint === undefined) return;
-    const { paths, context, open } = this.source;
+    const { paths, context, env } = this.source;
     const fingerprint = await fingerprintFiles(paths);
     if (fingerprint === undefined) return;
     // File times are coarse, so after a 401 the content decides.
@@ -117,7 +121,7 @@ class KubeconfigReloader {
     if (target.cluster.server !== this.current.target.cluster.server) return;
     // An unchanged user keeps the credential that its plugin returned.
     if (JSON.stringify(target) === JSON.stringify(this.current.target)) return;
-    this.current = { target, access: await open(target) };
+    this.current = { target, access: await accessToTarget(target, env) };
   }
 }
 

@@ -72,8 +72,13 @@ export const isLoopback = (hostname: string): boolean => {
 export const quotedAddress = (text: string): string =>
   JSON.stringify(text.replace(/^(\w+:\/\/)?[^]*@/, '$1…@'));
 
-/** Checks the address of an API server. */
-export const serverUrl = (text: string, insecure: boolean): URL => {
+interface UrlRules {
+  /** Accepts plain HTTP to a host other than loopback. */
+  readonly allowsRemoteHttp: boolean | undefined;
+}
+
+/** Parses the address of an API server, and throws if it is unusable. */
+export const parseServerUrl = (text: string, { allowsRemoteHttp }: UrlRules): URL => {
   if (!URL.canParse(text)) {
     throw unusableConfig(`the server address ${quotedAddress(text)} is not a URL`);
   }
@@ -81,7 +86,7 @@ export const serverUrl = (text: string, insecure: boolean): URL => {
   if (url.protocol !== 'https:' && url.protocol !== 'http:') {
     throw unusableConfig(`the server address ${url.origin} is neither https nor http`);
   }
-  if (url.protocol === 'http:' && !insecure && !isLoopback(url.hostname)) {
+  if (url.protocol === 'http:' && !allowsRemoteHttp && !isLoopback(url.hostname)) {
     throw unusableConfig(`plain http to ${url.host} would send credentials unencrypted; use https`);
   }
   return url;
@@ -152,9 +157,12 @@ const readTlsFacts = async (server: ServerOptions, files: FileCache): Promise<Tl
 };
 
 /** Access to a server that is described directly. */
-export const accessToServer = (server: ServerOptions): Access => {
+export const accessToServer = (
+  server: ServerOptions,
+  rules: UrlRules = { allowsRemoteHttp: server.insecure },
+): Access => {
   const files = createFileCache();
-  const url = serverUrl(server.url, server.insecure ?? false);
+  const url = parseServerUrl(server.url, rules);
   const isSecure = url.protocol === 'https:';
   return {
     server: url,
