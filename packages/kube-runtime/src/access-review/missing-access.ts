@@ -3,7 +3,7 @@ import type { CallOptions, KubeClient, KubeObject, Resource } from '../client/po
 import { createBackoff } from '../clock/backoff.js';
 import { type Clock, systemClock } from '../clock/clock.js';
 import { sleep } from '../clock/sleep.js';
-import { mayPass, retryAfterMilliseconds } from '../informer/watch-errors.js';
+import { isTransient, nextRetryDelay } from '../informer/watch-errors.js';
 
 /** A rule of a Role or ClusterRole. */
 export interface AccessRule {
@@ -43,8 +43,8 @@ export interface AccessQuestion extends CallOptions {
 }
 
 /**
- * A starting API server loads its roles and bindings one kind after the other, and answers reviews
- * in between.
+ * The pause before a refusal is checked again. A starting API server answers reviews before it has
+ * loaded all roles and bindings, so its first refusal may be wrong.
  */
 const confirmMilliseconds = 2000;
 
@@ -86,7 +86,7 @@ export async function missingAccess(
   const accesses = expandRules(rules);
   const backoff = createBackoff({ clock, maximumMilliseconds: 5000 });
   const givesUpAt = clock.monotonic() + patienceMilliseconds;
-  // Whether the last attempt was refused too.
+  // Whether the previous attempt was refused.
   let wasRefused = false;
   for (;;) {
     try {
@@ -97,10 +97,10 @@ export async function missingAccess(
       await sleep(clock, confirmMilliseconds, question.signal);
     } catch (error) {
       const timeLeft = givesUpAt - clock.monotonic();
-      if (timeLeft <= 0 || question.signal?.aborted === true || !mayPass(error)) throw error;
+      if (timeLeft <= 0 || question.signal?.aborted === true || !isTransient(error)) throw error;
       wasRefused = false;
       onFailure?.(error);
-      const delay = Math.max(backoff.next(), retryAfterMilliseconds(error));
+      const delay = nextRetryDelay(backoff, error);
       await sleep(clock, Math.min(timeLeft, delay), question.signal);
     }
   }

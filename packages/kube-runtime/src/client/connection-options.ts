@@ -2,7 +2,7 @@
 // wherever a Go program such as kubectl or containerd would.
 import { X509Certificate } from 'node:crypto';
 import type { ConnectionOptions } from 'node:tls';
-import { rootsOfNode } from './access/system-roots.js';
+import { rootsWithExtraCaCerts } from './access/system-roots.js';
 
 /** What a caller may decide about the server's certificate. */
 type Trust = Pick<ConnectionOptions, 'ca' | 'rejectUnauthorized'>;
@@ -24,7 +24,7 @@ export function buildTlsOptions({ ca, rejectUnauthorized }: Trust): ConnectionOp
     // An issuing CA is trusted without its root.
     allowPartialTrustChain: true,
     // With that option, Node.js 20 forgets NODE_EXTRA_CA_CERTS unless `ca` lists them.
-    ca: authorities.length > 0 ? authorities : rootsOfNode()?.flatMap(splitCertificates),
+    ca: authorities.length > 0 ? authorities : rootsWithExtraCaCerts()?.flatMap(splitCertificates),
     // Always set, so that NODE_TLS_REJECT_UNAUTHORIZED cannot turn the check off.
     rejectUnauthorized: rejectUnauthorized !== false,
   };

@@ -6,21 +6,24 @@ type Cause = 'timeout' | 'caller';
 /** The time limit of one call. Its signal aborts when time runs out or the caller aborts. */
 export interface TimeLimit {
   readonly signal: AbortSignal;
-  /** Why the signal aborted. */
+  /** Why the signal aborted. Undefined until it has. */
   readonly cause: () => Cause | undefined;
   /** Milliseconds until time runs out. */
   left(): number;
-  /** Counts again from now. */
+  /** Replaces the deadline with one that is this far from now. */
   restart(milliseconds: number): void;
-  /** Stops counting. The returned function starts the original limit again, in full. */
+  /**
+   * Stops the timer, as while a user logs in. The returned function sets a new deadline, as far
+   * away as the one that `startTimeLimit` set: time that was used before does not count.
+   */
   hold(): () => void;
   /** Must be called once the work is over: cancels the timer and removes the listener. */
   release(): void;
 }
 
 /**
- * Starts a limit. `AbortSignal.any` is avoided on purpose: on Node 20 a long-lived source keeps
- * every derived signal alive.
+ * Starts a limit. It listens to the caller's signal instead of using `AbortSignal.any`, which leaks
+ * on Node.js 20: a program's long-lived signal would keep the signal of every call in memory.
  */
 export const startTimeLimit = (
   clock: Clock,

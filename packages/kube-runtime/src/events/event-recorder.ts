@@ -113,7 +113,7 @@ const quietMilliseconds = 6 * 60 * 1000;
 class EventCorrelator {
   /** By `seriesKey`, the oldest first. */
   private readonly openSeries = new Map<string, Series>();
-  private readonly passesSpamFilter: (occurrence: Occurrence) => boolean;
+  private readonly takeSpamToken: (occurrence: Occurrence) => boolean;
 
   constructor(
     private readonly sender: EventSender,
@@ -121,14 +121,14 @@ class EventCorrelator {
     private readonly reporter: Reporter,
     private readonly onSpam: () => void,
   ) {
-    this.passesSpamFilter = createSpamFilter(clock);
+    this.takeSpamToken = createSpamFilter(clock);
   }
 
   record(occurrence: Occurrence): void {
     const key = seriesKey(occurrence);
     const series = this.openSeries.get(key);
     if (series !== undefined) return this.countRepeat(series);
-    if (!this.passesSpamFilter(occurrence)) return this.onSpam();
+    if (!this.takeSpamToken(occurrence)) return this.onSpam();
     this.open(key, occurrence);
   }
 

@@ -3,6 +3,7 @@ import type { KubeClient } from '../client/port.js';
 import { createBackoff } from '../clock/backoff.js';
 import type { Clock } from '../clock/clock.js';
 import { sleep } from '../clock/sleep.js';
+import { nextRetryDelay } from '../informer/watch-errors.js';
 import { type Event, events } from './event.js';
 
 interface EventSenderOptions {
@@ -14,6 +15,7 @@ interface EventSenderOptions {
 
 type Write = (signal: AbortSignal) => Promise<unknown>;
 
+// Both limits are those of client-go's event broadcaster.
 const maximumQueued = 1000;
 const maximumTries = 12;
 
@@ -60,6 +62,7 @@ export class EventSender {
 
   private enqueue(write: Write): void {
     const { onDropped } = this.options;
+    // An aborted sender has room for nothing, and `onDropped` has no separate reason for that.
     if (this.isAborted() || this.queue.length >= maximumQueued) return onDropped?.('full');
     this.queue.push(write);
     this.draining ??= this.drain();
@@ -82,7 +85,7 @@ export class EventSender {
         return;
       } catch (error) {
         if (tries >= maximumTries || !isRetriable(error)) return onDropped?.('refused', error);
-        await sleep(clock, Math.max(backoff.next(), retryAfterMilliseconds(error)), signal);
+        await sleep(clock, nextRetryDelay(backoff, error), signal);
       }
     }
   }
@@ -91,6 +94,3 @@ export class EventSender {
 /** The code 0 means that the server did not answer. */
 const isRetriable = (error: unknown): boolean =>
   isKubeError(error) && ([0, 401, 429].includes(error.code) || error.code >= 500);
-
-const retryAfterMilliseconds = (error: unknown): number =>
-  isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0;

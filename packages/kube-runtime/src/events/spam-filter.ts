@@ -5,7 +5,10 @@ const burst = 25;
 const refillMilliseconds = 5 * 60 * 1000;
 const maximumObjects = 4096;
 
-/** A token bucket for each object: 25 new events at once, then one every five minutes. */
+/**
+ * A token bucket for each object: 25 new events at once, then one every five minutes, as in
+ * client-go. The returned function takes a token, and returns false if there is none.
+ */
 export const createSpamFilter = (clock: Clock): ((occurrence: Occurrence) => boolean) => {
   /** By object, the least recently used first. */
   const buckets = new Map<string, { tokens: number; refilledAt: number }>();

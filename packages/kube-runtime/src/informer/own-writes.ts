@@ -25,7 +25,10 @@ export interface OwnWrites<T extends KubeObject> {
    * other version in the cache includes the write.
    */
   note(before: T | undefined, written: T): void;
-  /** Whether the cache has yet to see our last write to this key. If so, requeue the key. */
+  /**
+   * Whether the cache has yet to see our last write to this key. If so, requeue the key. Otherwise
+   * the write is forgotten.
+   */
   isBehind(key: string): boolean;
 }
 

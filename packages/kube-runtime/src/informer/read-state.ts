@@ -15,7 +15,7 @@ import { sleep } from '../clock/sleep.js';
 import type { Cache } from './cache.js';
 import type { HealthTracker } from './health.js';
 import { keyOf } from './store.js';
-import { isForeign, mayPass, nextRetryDelay, resumeVersionOf } from './watch-errors.js';
+import { isForeign, isTransient, nextRetryDelay, resumeVersionOf } from './watch-errors.js';
 
 /** What all lists and watches of one informer have in common. */
 export interface ListWatchContext<T extends KubeObject> {
@@ -90,7 +90,7 @@ async function readPage<T extends KubeObject>(
     try {
       return await client.list<T>(resource, request);
     } catch (error) {
-      if (attempt === attempts || signal.aborted || !mayPass(error)) throw error;
+      if (attempt === attempts || signal.aborted || !isTransient(error)) throw error;
       health.noteFailure(error);
       await sleep(clock, nextRetryDelay(backoff, error), signal);
       if (signal.aborted) throw error;
@@ -121,7 +121,7 @@ class ChangesDuringList<T extends KubeObject> {
         const request = { ...selection, signal, idleMilliseconds, resourceVersion: this.version };
         for await (const event of client.watch<T>(resource, request)) this.record(event);
       } catch (error) {
-        if (!mayPass(error)) return;
+        if (!isTransient(error)) return;
         failure = error;
       }
       await sleep(clock, nextRetryDelay(backoff, failure), signal);

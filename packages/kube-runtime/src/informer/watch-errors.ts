@@ -23,17 +23,17 @@ export const remedyFor = (error: unknown): Remedy => {
 };
 
 /** Whether the same request may succeed later. */
-export const mayPass = (error: unknown): boolean =>
+export const isTransient = (error: unknown): boolean =>
   isKubeError(error) &&
   error.reason !== 'ClientClosed' &&
   remedyFor(error) === 'resume' &&
   retryFor(error).kind !== 'never';
 
 /** Wait asked for by the server, in milliseconds. */
-export const retryAfterMilliseconds = (error: unknown): number =>
+const retryAfterMilliseconds = (error: unknown): number =>
   isKubeError(error) ? (error.retryAfterSeconds ?? 0) * 1000 : 0;
 
-/** How long to pause before the next list or watch: the backoff, or longer if the server asks. */
+/** How long to pause before the next attempt: the backoff, or longer if the server asks. */
 export const nextRetryDelay = (backoff: Backoff, error: unknown): number =>
   Math.max(backoff.next(), retryAfterMilliseconds(error));
 

@@ -67,6 +67,7 @@ export interface LeaderElector {
 }
 
 const jitterFactor = 1.2;
+/** How long after the lease has expired `check` starts to fail. */
 const healthGraceMilliseconds = 20_000;
 
 const optionNames: readonly (keyof LeaderElectorOptions)[] = [

@@ -137,11 +137,14 @@ const typeNames: Readonly<Record<string, string>> = {
   boolean: 'true or false',
 };
 
+const listIndex = /^\d{1,9}$/;
+const plainFieldName = /^[\w-]{1,80}$/;
+
 const formatPath = (steps: readonly string[]): string =>
   steps
     .map((step) => {
-      if (/^\d{1,9}$/.test(step)) return `[${step}]`;
-      if (/^[\w-]{1,80}$/.test(step)) return `.${step}`;
+      if (listIndex.test(step)) return `[${step}]`;
+      if (plainFieldName.test(step)) return `.${step}`;
       return `[${describeValue(step)}]`;
     })
     .join('')

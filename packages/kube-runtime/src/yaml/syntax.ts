@@ -2,6 +2,9 @@
 // slower on Node 20.
 import { type Event, parseEvents, YAMLException } from 'js-yaml/browser';
 
+const listItemOrKey = /^\s*(?:- |[\w./-]+:(?:\s|$))/;
+const blankOrComment = /^\s*(?:#|$)/;
+
 /** A mistake in YAML. It never quotes the text, which may hold a credential. */
 export class YamlError extends SyntaxError {
   override readonly name = 'YamlError';
@@ -91,7 +94,7 @@ function indentLine(text: string, offset: number): string | undefined {
   // The parser also takes a tab before or between brackets for indentation.
   const tab = text.lastIndexOf('\t', offset - 1);
   if (tab >= start && tab < offset) return `${text.slice(0, tab)} ${text.slice(tab + 1)}`;
-  if (offset === text.length || /^\s*(?:- |[\w./-]+:(?:\s|$))/.test(lineFrom(text, start))) {
+  if (offset === text.length || listItemOrKey.test(lineFrom(text, start))) {
     return undefined;
   }
   const above = lineFrom(text, lineStart(text, Math.max(start - 1, 0)));
@@ -115,7 +118,7 @@ function explainError(text: string, offset: number, reason: string): YamlError {
   const start = lineStart(text, offset);
   let above = start;
   do above = lineStart(text, Math.max(above - 1, 0));
-  while (above > 0 && /^\s*(?:#|$)/.test(lineFrom(text, above)));
+  while (above > 0 && blankOrComment.test(lineFrom(text, above)));
   for (const at of [start, above]) {
     const mistake = pasteMistakes.find(({ pattern }) => pattern.test(lineFrom(text, at)));
     if (mistake !== undefined) return errorAt(text, at, 'SYNTAX', mistake.reason);

@@ -97,7 +97,7 @@ export class DocumentBuilder {
   }
 
   /** @throws YamlError */
-  value(isKey = false): unknown {
+  value(role: 'key' | 'value' = 'value'): unknown {
     const event = this.syntax.events[this.next];
     this.next += 1;
     if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT) {
@@ -107,7 +107,7 @@ export class DocumentBuilder {
     const before = this.size;
     this.size += valueSize;
     let value: unknown;
-    if (event.type === EVENT_ID.SCALAR) value = this.scalar(event, isKey);
+    if (event.type === EVENT_ID.SCALAR) value = this.scalar(event, role === 'key');
     else if (event.type === EVENT_ID.MAPPING) value = this.map();
     else value = this.list();
     // Only a finished value has a name, so there are no cycles.
@@ -205,7 +205,7 @@ export class DocumentBuilder {
     let merged: Set<string> | undefined;
     while (!this.takeEnd()) {
       const event = this.syntax.events[this.next];
-      const key = this.value(true) as string | number | boolean | object | null;
+      const key = this.value('key') as string | number | boolean | object | null;
       if (typeof key === 'object') {
         throw this.error(
           event,

@@ -24,9 +24,11 @@ const { getCACertificates } = tls as { readonly getCACertificates?: ListRoots };
 let cachedRoots: Promise<string | undefined> | undefined;
 
 /**
- * Authorities for a server whose kubeconfig names none: those of Node, and those of the operating
- * system, as kubectl has them. Usually, only the system has a company's own authority.
- * Undefined where the system has none: Node's own then count anyway.
+ * Authorities for a server whose kubeconfig names none: those of Node.js, and those of the
+ * operating system, as in kubectl. Usually, only the system has a company's own authority.
+ *
+ * Undefined only if Node.js lacks `getCACertificates` and the system's files have no authority.
+ * TLS then uses the defaults of Node.js.
  */
 export const systemRoots = (): Promise<string | undefined> => {
   cachedRoots ??= readRoots(process.env, getCACertificates);
@@ -54,7 +56,7 @@ export const readRoots = async (
  * The authorities that Node.js trusts by default, if NODE_EXTRA_CA_CERTS adds some to its own.
  * Otherwise undefined.
  */
-export function rootsOfNode(): readonly string[] | undefined {
+export function rootsWithExtraCaCerts(): readonly string[] | undefined {
   const extraFile = process.env['NODE_EXTRA_CA_CERTS'];
   if (!extraFile) return undefined;
   const ownRoots = getCACertificates?.('default') ?? tls.rootCertificates;

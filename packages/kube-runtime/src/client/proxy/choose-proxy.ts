@@ -40,8 +40,8 @@ export const proxyFor = (server: URL, env: Environment, proxyUrl?: string): Prox
   const text = variable(name);
   // Under CGI, a request's header `Proxy` sets HTTP_PROXY.
   if (text === '' || (name === 'HTTP_PROXY' && env['REQUEST_METHOD'])) return undefined;
-  // Unlike kubectl, we send credentials over plain HTTP to this host, also under a name such as
-  // `api.localhost`.
+  // Plain HTTP to loopback carries credentials, which a proxy must not see. That includes names
+  // such as `api.localhost`, for which kubectl would use the proxy.
   if (name === 'HTTP_PROXY' && isLoopback(server.hostname)) return undefined;
   if (server.hostname === 'localhost') return undefined;
   const exceptions = `127.0.0.0/8,::1,${variable('NO_PROXY')}`.toLowerCase().split(',');
@@ -69,20 +69,26 @@ const readProxy = (text: string, source: string): Proxy => {
   throw blameProxy(unusableConfig(message));
 };
 
+const networkWithPrefixLength = /^(.+)\/(\d{1,3})$/;
+const bracketedAddressAndPort = /^\[(.+)\](?::(\d*))?$/;
+const nameAndPort = /^([^:]*):(\d*)$/;
+/** A leading `.` or `*.` matches subdomains, but not the domain itself. */
+const subdomainsOnly = /^\*?\./;
+
 /** One entry of NO_PROXY: `*`, a network, an address or a domain. The last two may name a port. */
 const matches = (server: URL, exception: string): boolean => {
   if (exception === '*') return true;
   const host = hostOf(server);
-  const [, network, bits] = /^(.+)\/(\d{1,3})$/.exec(exception) ?? [];
+  const [, network, bits] = networkWithPrefixLength.exec(exception) ?? [];
   if (network !== undefined) return isInNetwork(host, network, Number(bits));
   const [, name = exception, port] =
-    /^\[(.+)\](?::(\d*))?$/.exec(exception) ?? /^([^:]*):(\d*)$/.exec(exception) ?? [];
+    bracketedAddressAndPort.exec(exception) ?? nameAndPort.exec(exception) ?? [];
   if (port && Number(port) !== portOf(server)) return false;
   if (isIP(name) !== 0 || isIP(host) !== 0) return isInNetwork(host, name);
-  const domain = domainToASCII(name.replace(/^\*?\./, ''));
-  // A leading dot leaves the domain itself out.
+  const domain = domainToASCII(name.replace(subdomainsOnly, ''));
   return (
-    domain !== '' && (host.endsWith(`.${domain}`) || (host === domain && !/^\*?\./.test(name)))
+    domain !== '' &&
+    (host.endsWith(`.${domain}`) || (host === domain && !subdomainsOnly.test(name)))
   );
 };
 

@@ -5,7 +5,7 @@ import tls from 'node:tls';
 import { HttpsProxyAgent, type HttpsProxyAgentOptions } from 'https-proxy-agent';
 import { SocksClient } from 'socks';
 import type { TlsFacts } from '../access/access.js';
-import { rootsOfNode, systemRoots } from '../access/system-roots.js';
+import { rootsWithExtraCaCerts, systemRoots } from '../access/system-roots.js';
 import { buildTlsOptions, socketOptions } from '../connection-options.js';
 import { hostOf, loginHeaders, portOf, type Proxy } from './choose-proxy.js';
 
@@ -92,7 +92,7 @@ const buildProxyTlsOptions = async (
   { ca, cert, key, servername, rejectUnauthorized }: TlsFacts,
 ): Promise<tls.ConnectionOptions> => ({
   ...buildTlsOptions({
-    ca: [(await systemRoots()) ?? rootsOfNode() ?? tls.rootCertificates, ca ?? []].flat(),
+    ca: [(await systemRoots()) ?? rootsWithExtraCaCerts() ?? tls.rootCertificates, ca ?? []].flat(),
     rejectUnauthorized,
   }),
   cert,
