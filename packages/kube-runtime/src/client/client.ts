@@ -97,12 +97,19 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
   refuseMisspeltOptions('createKubeClient', options, optionNames);
   const clock = options.clock ?? systemClock;
   const { fetch: send, maximumRequestsInFlight = 10, env = process.env } = options;
-  const access = send === undefined ? await openAccess({ ...options, env }) : undefined;
+  const access = send === undefined ? await openAccess(options) : undefined;
   const transport =
     access === undefined
       ? new FetchTransport(send)
       : new HttpTransport(access, { maximumRequestsInFlight, env });
-  const caller = new Caller(transport, { ...options, clock });
+  // The options may be an instance of a class, whose methods a spread would leave out.
+  const caller = new Caller(transport, {
+    userAgent: options.userAgent,
+    maximumResponseBytes: options.maximumResponseBytes,
+    onWarning: options.onWarning?.bind(options),
+    onRequest: options.onRequest?.bind(options),
+    clock,
+  });
 
   const verbs = new Verbs(caller, clock, options);
   // A plain object of functions, so that users can spread and destructure it.

@@ -31,7 +31,8 @@ export interface HandlerSet<T> extends Required<ChangeHandlers<T>> {
 
 /** Combines handlers into one that never throws. */
 export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerSet<T> => {
-  const subscribers = new Set<ChangeHandlers<T>>();
+  // Each has its own wrapper, so that the same handlers can subscribe twice.
+  const subscriptions = new Set<{ readonly handlers: ChangeHandlers<T> }>();
   const callSafely = (call: () => unknown) => {
     try {
       const result = call();
@@ -42,17 +43,19 @@ export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerS
   };
   return {
     added: (object, facts) =>
-      subscribers.forEach((handlers) => callSafely(() => handlers.added?.(object, facts))),
+      subscriptions.forEach(({ handlers }) => callSafely(() => handlers.added?.(object, facts))),
     updated: (object, previous) =>
-      subscribers.forEach((handlers) => callSafely(() => handlers.updated?.(object, previous))),
+      subscriptions.forEach(({ handlers }) =>
+        callSafely(() => handlers.updated?.(object, previous)),
+      ),
     deleted: (object, facts) =>
-      subscribers.forEach((handlers) => callSafely(() => handlers.deleted?.(object, facts))),
+      subscriptions.forEach(({ handlers }) => callSafely(() => handlers.deleted?.(object, facts))),
     add: (handlers, existing) => {
-      const copy = { ...handlers };
-      subscribers.add(copy);
-      existing.forEach((object) => callSafely(() => copy.added?.(object, { isInitial: true })));
+      const subscription = { handlers };
+      subscriptions.add(subscription);
+      existing.forEach((object) => callSafely(() => handlers.added?.(object, { isInitial: true })));
       return () => {
-        subscribers.delete(copy);
+        subscriptions.delete(subscription);
       };
     },
   };

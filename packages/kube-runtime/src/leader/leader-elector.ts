@@ -106,7 +106,8 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
   const settings = resolveSettings(options);
   // Half the deadline, so that one call that hangs cannot lose the lease.
   const requestMilliseconds = settings.renewDeadlineMilliseconds / 2;
-  const lock = new LeaseLock({ ...options, ...settings, requestMilliseconds });
+  const { client, namespace, name } = options;
+  const lock = new LeaseLock({ client, namespace, name, ...settings, requestMilliseconds });
   const candidate = new Candidate(lock, settings);
 
   return {

@@ -16,7 +16,7 @@ export interface AccessOptions {
   readonly kubeconfig?: KubeconfigSource | KubeConfigShape | undefined;
   readonly context?: string | undefined;
   readonly server?: ServerOptions | undefined;
-  readonly env?: Environment;
+  readonly env?: Environment | undefined;
 }
 
 const isKubeconfigText = (source: string): boolean =>
