@@ -1,7 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Answer, Route } from '@gardener-inplace/admission-handlers';
 import type { Logger, WebhookObserver } from '@gardener-inplace/kube-runtime';
-import { defaultBodyBytes, type MemoryShare, readBody } from './memory.js';
+import type { MemoryShare } from './memory.js';
+import { defaultBodyBytes, readBody } from './request-body.js';
 
 /** The part of `AdmissionServerOptions` that concerns a single request. */
 interface ExchangeOptions {

@@ -1,8 +1,38 @@
 import type { AdmissionRequest } from '@gardener-inplace/admission-handlers';
 import { poolsOf, type Unchecked } from '@gardener-inplace/admission-handlers/internal';
 import type { CloudProfile, Shoot, ShootWorker } from '@gardener-inplace/api';
+import { entriesIn, estimateParsedBytes } from './json-size.js';
 import { type GardenerQuestion, judgedAnnotations } from './matching.js';
-import { canJudge, countEntries, fitsTwice } from './memory.js';
+import { heapBytes, kibibyte, largestShareBytes, smallShareBytes } from './memory.js';
+import { defaultBodyBytes } from './request-body.js';
+
+/**
+ * Each entry of a list may break several rules, and their errors take far more memory than the
+ * entry.
+ */
+const bytesPerJudgedEntry = 8 * kibibyte;
+
+const encodeJson = (value: unknown): Buffer => Buffer.from(JSON.stringify(value ?? null));
+
+const countEntries = (value: unknown): number => entriesIn(encodeJson(value));
+
+/** Whether the errors that rules could find in this many entries fit in the heap. */
+const canJudge = (entries: number): boolean => entries * bytesPerJudgedEntry <= heapBytes();
+
+/** The allowance for what a review holds besides its objects, such as the user and the options. */
+const envelopeBytes = smallShareBytes;
+
+/**
+ * The review of an update holds the old and the new object. Whether such a review of this object
+ * stays within the default limits of a request: the size of its body, and its share of the memory.
+ */
+function wouldUpdateFitInRequest(object: unknown): boolean {
+  const json = encodeJson(object);
+  return (
+    2 * json.length + envelopeBytes <= defaultBodyBytes &&
+    2 * estimateParsedBytes(json) + envelopeBytes <= largestShareBytes()
+  );
+}
 
 function hasOwnKubelet(pool: Unchecked<ShootWorker>): boolean {
   const kubelet: unknown = pool?.kubernetes?.kubelet;
@@ -53,5 +83,5 @@ export const isTooLarge = (
   question: GardenerQuestion,
   { object, oldObject }: AdmissionRequest,
 ): boolean =>
-  !fitsTwice(object) ||
+  !wouldUpdateFitInRequest(object) ||
   !judgedEntries[question](object as never, oldObject as never).every(canJudge);

@@ -17,7 +17,7 @@ import {
   startTimer,
   writingMilliseconds,
 } from './exchange.js';
-import { createRequestMemory, MemoryShare } from './memory.js';
+import { createMemoryBudget, MemoryShare } from './memory.js';
 
 /** The routes that `startAdmissionServer` serves, its address and certificate, and its limits. */
 export interface AdmissionServerOptions {
@@ -96,10 +96,10 @@ export async function openServer(
   pair: CertificatePair | undefined,
 ): Promise<AdmissionServer> {
   const { port = 9443, deadlineMilliseconds = defaultDeadlineMilliseconds, observer } = options;
-  const memory = createRequestMemory(options.maximumBodyBytes);
+  const budget = createMemoryBudget(options.maximumBodyBytes);
   const listener: RequestListener = (request, response) => {
     if (request.socket.destroyed) return;
-    const exchange = new Exchange(request, response, new MemoryShare(memory), options);
+    const exchange = new Exchange(request, response, new MemoryShare(budget), options);
     void exchange.serve(() => !server.listening);
   };
   if (pair !== undefined) observer?.certificateRead(true);
