@@ -19,7 +19,7 @@ import { poolWebhookAccess, poolWebhookConfiguration } from './in-place-pools.js
 import { admissionAccess } from './questions.js';
 import { selfSignedAccess, selfSignedGuard } from './self-signed.js';
 import { webhookConfiguration } from './webhook-configuration.js';
-import { authorityProblems, authoritySchema, questionsSchema } from './webhook-options.js';
+import { authorityProblems, authoritySchema, questionsSchema, type WebhookPlace } from './webhook-options.js';
 
 /** Options of `webhookManifests`. */
 export interface WebhookManifestOptions {
@@ -148,14 +148,48 @@ export function webhookManifests(
   options: WebhookManifestOptions,
 ): Readonly<Record<'control' | 'target', readonly Manifest[]>> {
   manifestOptionsFormat.check(options, 'webhookManifests');
-  const workload = buildWorkload(options);
-  const access = buildAccess(options);
-  const registration = buildRegistration(options);
+  const buildParts = options.config.inPlacePools ? buildPoolWebhook : buildGardenerWebhook;
+  const { workload, access, registration } = buildParts(options);
   if (options.target) return { control: workload, target: [...access, registration] };
 
   const account = `system:serviceaccount:${options.namespace}:${program}`;
   const guard = isSelfSigned(options) ? selfSignedGuard(account) : [];
   return { control: [...guard, ...access, ...workload, registration], target: [] };
+}
+
+interface WebhookParts {
+  readonly workload: readonly Manifest[];
+  readonly access: readonly Manifest[];
+  readonly registration: Manifest;
+}
+
+/** The webhook for InPlacePools. */
+function buildPoolWebhook(options: WebhookManifestOptions): WebhookParts {
+  const selfSigned = isSelfSigned(options);
+  const rules = [...poolWebhookAccess, ...(selfSigned ? [selfSignedAccess] : [])];
+  const subject = chooseSubject(options);
+  const authority = selfSigned ? undefined : options.authority;
+  return {
+    workload: adaptToSingleNode(buildWorkload(options)),
+    access: accessManifests({ program, name: `${program}:in-place-pools`, rules, subject }),
+    registration: poolWebhookConfiguration(choosePlace(options), authority),
+  };
+}
+
+/** The webhook for Gardener's kinds and declared features. */
+function buildGardenerWebhook(options: WebhookManifestOptions): WebhookParts {
+  const { kubernetesVersion: version, featureGates = {}, questions } = options.config;
+  const subject = chooseSubject(options);
+  return {
+    workload: withIngress(buildWorkload(options), options),
+    access: accessManifests({ program, rules: admissionAccess(questions), subject }),
+    registration: webhookConfiguration({
+      at: choosePlace(options),
+      authority: options.authority,
+      server: { version, featureGates },
+      ...(questions && { questions }),
+    }) as Manifest,
+  };
 }
 
 const isSelfSigned = ({ authority }: WebhookManifestOptions): boolean =>
@@ -172,7 +206,7 @@ function buildWorkload(options: WebhookManifestOptions): readonly Manifest[] {
       : { certificateFile: `${tlsFolder}/tls.crt`, keyFile: `${tlsFolder}/tls.key` }),
     ...(target && { kubeconfig: `${targetFolder}/kubeconfig` }),
   };
-  const objects = programManifests({
+  return programManifests({
     name: program,
     container: 'webhook',
     namespace: options.namespace,
@@ -188,48 +222,28 @@ function buildWorkload(options: WebhookManifestOptions): readonly Manifest[] {
       ...(target && { target: { secretName: target.secret, mountPath: targetFolder } }),
     },
   });
-  if (config.inPlacePools) return forInPlacePools(objects);
-  return withIngress(objects, port, target !== undefined);
 }
 
-function buildAccess(options: WebhookManifestOptions): readonly Manifest[] {
-  const { namespace, config, target } = options;
-  const subject = target
+const chooseSubject = ({ namespace, target }: WebhookManifestOptions) =>
+  target
     ? ({ kind: 'User', name: target.user } as const)
     : ({ kind: 'ServiceAccount', name: program, namespace } as const);
-  if (!config.inPlacePools) {
-    return accessManifests({ program, rules: admissionAccess(config.questions), subject });
-  }
-  const rules = [...poolWebhookAccess, ...(isSelfSigned(options) ? [selfSignedAccess] : [])];
-  return accessManifests({ program, name: `${program}:in-place-pools`, rules, subject });
-}
 
-function buildRegistration(options: WebhookManifestOptions): Manifest {
-  const { namespace, config, authority, target } = options;
-  // A hosted API server would look a Service up among its own objects, but it can use the DNS of
-  // the cluster that hosts it.
-  const at = target
+/**
+ * A hosted API server would look a Service up among its own objects, but it can use the DNS of the
+ * cluster that hosts it.
+ */
+const choosePlace = ({ namespace, target }: WebhookManifestOptions): WebhookPlace =>
+  target
     ? { url: `https://${program}.${namespace}.svc` }
     : { service: { namespace, name: program } };
-  if (config.inPlacePools) {
-    return poolWebhookConfiguration(at, isSelfSigned(options) ? undefined : authority);
-  }
-  const { kubernetesVersion: version, featureGates = {}, questions } = config;
-  const server = { version, featureGates };
-  return webhookConfiguration({
-    at,
-    authority,
-    server,
-    ...(questions && { questions }),
-  }) as Manifest;
-}
 
 /**
  * The cluster may have a single node, so the pods may run on the control plane, and no
  * PodDisruptionBudget blocks a drain. They do not tolerate a cordon, because this webhook fails
  * open and nothing needs it during a drain.
  */
-function forInPlacePools(objects: readonly Manifest[]): readonly Manifest[] {
+function adaptToSingleNode(objects: readonly Manifest[]): readonly Manifest[] {
   const tolerations = [
     { key: 'node-role.kubernetes.io/control-plane', operator: 'Exists', effect: 'NoSchedule' },
   ];
@@ -248,9 +262,10 @@ function forInPlacePools(objects: readonly Manifest[]): readonly Manifest[] {
  */
 function withIngress(
   objects: readonly Manifest[],
-  port: number,
-  isHosted: boolean,
+  { config, target }: WebhookManifestOptions,
 ): readonly Manifest[] {
+  const { port = defaultPorts.port } = config;
+  const isHosted = target !== undefined;
   const callers = isHosted ? 'from-all-webhook-targets-allowed-ports' : 'from-world-to-ports';
   const annotations = {
     [`networking.resources.gardener.cloud/${callers}`]: JSON.stringify([{ protocol: 'TCP', port }]),
