@@ -221,6 +221,6 @@ export function machineDeploymentHandler(optionsOf: OptionsOf = () => ({})): Han
   };
 }
 
-/** The rules assume that an object has none of these. */
+/** Checked first, because the rules assume that an object has the right structure. */
 const structureErrors = ({ kind }: { kind: StructureKind }, { object }: AdmissionRequest) =>
   checkStructure(kind, object, { unknownFields: 'ignore' });

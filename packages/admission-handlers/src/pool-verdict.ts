@@ -104,9 +104,11 @@ const asFieldError = ({ code, field, detail }: PolicyError): FieldError => ({
   params: {},
 });
 
+const singleWord = /^[\w-]+$/;
+
 /** A selector of one word is more often a mistake than the key of a label. */
 const selectorWarnings = (selector = 'none'): readonly string[] =>
-  selector !== 'none' && /^[\w-]+$/.test(selector)
+  selector !== 'none' && singleWord.test(selector)
     ? [
         `drainPodSelector drains only pods that have a label named ${selector}; to drain no pod, write none`,
       ]
@@ -152,13 +154,18 @@ function onlyMendsHidingErrors(
   return hiding.length > 0 && sameContent(specWithout(pool, hiding), specWithout(old, hiding));
 }
 
+/** `policy` for `spec.policy.canary`, and `upToDate` for `spec.upToDate[0]`. */
+const specKeyOf = (field: string): string | undefined => field.split(/[.[]/)[1];
+
 /** The spec without `paused`, and without the fields that these errors are about. */
 function specWithout(pool: unknown, errors: readonly FieldError[]): object {
-  const omitted = ['paused', ...errors.map(({ field }) => field.split(/[.[]/)[1])];
+  const omitted = ['paused', ...errors.map(({ field }) => specKeyOf(field))];
   return Object.fromEntries(
     Object.entries(valueAt(pool, 'spec') ?? {}).filter(([key]) => !omitted.includes(key)),
   );
 }
+
+const listIndexes = /\[\d+\]/g;
 
 /**
  * Two errors with the same key count as the same. The key survives when an entry moves in its list,
@@ -168,7 +175,7 @@ function buildErrorKey({ rule, field, detail }: FieldError, pool: unknown): stri
   const value = valueAt(pool, field);
   return JSON.stringify([
     rule,
-    field.replace(/\[\d+\]/g, ''),
+    field.replace(listIndexes, ''),
     detail,
     typeof value === 'object' ? undefined : value,
   ]);

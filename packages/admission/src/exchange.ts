@@ -17,8 +17,15 @@ interface ExchangeOptions {
 export const defaultDeadlineMilliseconds = 4000;
 /** Extra time to send a response that was produced just before the deadline. */
 export const writingMilliseconds = 1000;
-/** The limit on connections bounds the memory of these, so probes and errors are always sent. */
+/**
+ * A shorter reply is sent even if the memory budget is full, so that probes and errors always
+ * arrive. The limit on connections bounds how much memory such replies take.
+ */
 const shortReplyLength = 4096;
+/** A string takes two bytes for each character as soon as one of them is outside Latin-1. */
+const bytesPerCharacter = 2;
+
+const jsonContentType = /^application\/json\b/;
 
 /** A timer with a longer delay than 32 bits hold would fire at once. */
 export const startTimer = (milliseconds: number, run: () => void): NodeJS.Timeout =>
@@ -92,7 +99,7 @@ export class Exchange {
     const route = this.findRoute();
     if (route === undefined) return failure(404, 'no such path');
     if (method !== 'POST') return failure(405, 'only POST is supported');
-    if (!/^application\/json\b/.test(headers['content-type'] ?? '')) {
+    if (!jsonContentType.test(headers['content-type'] ?? '')) {
       return failure(415, 'the body must be application/json');
     }
 
@@ -120,7 +127,7 @@ export class Exchange {
 
   /** A reply stays in memory until the client has read it. One that does not fit is replaced. */
   private reserveMemoryFor(reply: Reply): Reply {
-    const outcome = this.share.resize(2 * reply.text.length);
+    const outcome = this.share.resize(bytesPerCharacter * reply.text.length);
     if (outcome === 'resized' || reply.text.length < shortReplyLength) return reply;
     return toReply(outcome === 'busy' ? busy : failure(500, 'the response would be too large'));
   }

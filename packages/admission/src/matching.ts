@@ -94,8 +94,8 @@ function gardenerMatching(question: GardenerQuestion): Matching {
 }
 
 /**
- * `admit` refuses an update without an object wherever it checks at all, so it can tell which
- * resources a version and its gates cover.
+ * Whether a server of this version and gates checks the resource. A trial call finds out: `admit`
+ * refuses an update without an object if it checks the resource, and otherwise allows it.
  */
 const isChecked = (path: string, server: Component | undefined): boolean => {
   const [resource = '', subresource = ''] = path.split('/');

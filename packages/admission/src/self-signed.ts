@@ -14,8 +14,9 @@ import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { CertificatePair } from './certificate.js';
 
 /**
- * A registration with a given certificate has another name. Helm owns its `caBundle`, so with one
- * name for both, a rollback to it would end in a conflict.
+ * The registration for a certificate that the user provides has a different name, and Helm owns its
+ * `caBundle`. If both had one name, a Helm rollback to that one would conflict with the pods'
+ * writes to `caBundle`.
  */
 export const selfSignedName = 'gardener-inplace-pools-self-signed';
 

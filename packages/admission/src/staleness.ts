@@ -42,8 +42,8 @@ export async function reportStaleness(
   for (const [name, cache] of caches) metrics?.informer(name, cache);
   while (!signal.aborted) {
     for (const tracker of trackers) {
-      const isStale = tracker.check();
-      gauge?.set(isStale ? 1 : 0, { name: tracker.name });
+      tracker.update();
+      gauge?.set(tracker.isStale() ? 1 : 0, { name: tracker.name });
     }
     await sleep(clock, checkMilliseconds, signal);
   }
@@ -60,8 +60,8 @@ class StalenessTracker {
     private readonly log: Logger,
   ) {}
 
-  /** Returns whether the cache is reported as stale after this check. */
-  check(): boolean {
+  /** Checks the cache, and logs a change that has lasted for `checksInARow` checks. */
+  update(): void {
     const health = this.cache.health();
     const isStale = health.hasSynced && !isCurrent(health);
     this.differingChecks = isStale === this.isReportedStale ? 0 : this.differingChecks + 1;
@@ -71,6 +71,9 @@ class StalenessTracker {
       if (isStale) this.logStale(health);
       else this.log.info({ cache: this.name }, 'Cache is current again');
     }
+  }
+
+  isStale(): boolean {
     return this.isReportedStale;
   }
 

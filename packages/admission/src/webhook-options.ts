@@ -109,11 +109,13 @@ function placeProblems({ url, service }: Record<string, unknown>): readonly Conf
     : [{ path: 'at.url', detail: 'is not a URL', help: 'write https://HOST:PORT' }];
 }
 
+const pemHeader = /-----BEGIN /g;
+const pemCertificate = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g;
+
 const isAuthority = (value: unknown): boolean => {
   if (typeof value !== 'string') return false;
-  const pemBlocks = value.match(/-----BEGIN /g) ?? [];
-  const certificates =
-    value.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
+  const pemBlocks = value.match(pemHeader) ?? [];
+  const certificates = value.match(pemCertificate) ?? [];
   return (
     certificates.length > 0 &&
     certificates.length === pemBlocks.length &&
