@@ -7,9 +7,9 @@ import { belowRoot } from './below-root.js';
 import { makeDirectory, temporarySuffix, unlessCode } from './rooted-files.js';
 
 export type AgentLock =
-  | { readonly isHeld: true; readonly release: () => Promise<void> }
+  | { readonly isAcquired: true; readonly release: () => Promise<void> }
   /** Another live process holds the lock. */
-  | { readonly isHeld: false; readonly pid: number };
+  | { readonly isAcquired: false; readonly pid: number };
 
 const maximumAttempts = 5;
 
@@ -27,7 +27,7 @@ export async function acquireAgentLock(root: string): Promise<AgentLock> {
   const path = await belowRoot(root, paths.lock, 'itself');
   const ownContent = `${process.pid} ${await readProcessIdentity(process.pid)}`;
   const lock = await takeLock(path, ownContent);
-  if (lock.isHeld) await removeLeftovers(path);
+  if (lock.isAcquired) await removeLeftovers(path);
   return lock;
 }
 
@@ -41,12 +41,12 @@ async function takeLock(path: string, ownContent: string): Promise<AgentLock> {
       // The lock is written as a draft and then linked, so that no process ever sees it half
       // written.
       if (await link(draft, path).then(() => true, unlessCode('EEXIST'))) {
-        return { isHeld: true, release: () => release(path, ownContent) };
+        return { isAcquired: true, release: () => release(path, ownContent) };
       }
 
       const heldContent = await readOrEmpty(path);
       const pid = await findLiveHolder(heldContent);
-      if (pid !== undefined) return { isHeld: false, pid };
+      if (pid !== undefined) return { isAcquired: false, pid };
       await removeStale(path, heldContent);
     }
     throw new Error(`${path} cannot be taken`);

@@ -108,7 +108,7 @@ export function createRunnerWith(files: RunnerFiles, options: RunnerOptions): Co
     run: (request, signal) => runCommand(runner, request, signal),
     isRunning: (attempt) => isRunning(runner, attempt),
     stop: (attempt) => stopCommand(runner, attempt),
-    traceOf: (attempt) => readTraceWithOutput(runner, attempt),
+    traceOf: (attempt) => collectTrace(runner, attempt),
   };
 }
 
@@ -265,8 +265,11 @@ async function stopCommand(runner: Runner, attempt: string): Promise<void> {
   await recordKill(await locateFile(runner, runner.files.commandTrace), attempt);
 }
 
-/** Reads the trace of an attempt, with the output if it has ended, and relays any new output. */
-async function readTraceWithOutput(
+/**
+ * Returns the trace of an attempt, with the output if it has ended. Also relays any new output, and
+ * removes the temporary file of a supervisor that was killed.
+ */
+async function collectTrace(
   runner: Runner,
   attempt: string,
 ): Promise<CommandTrace | undefined> {

@@ -135,15 +135,21 @@ const isSingleExecutable = (): boolean => process.getBuiltinModule?.('node:sea')
 export const canSupervise = (): boolean => hasSupervisorCommand || !isSingleExecutable();
 
 /**
- * Lets a single executable be its own supervisor. The program calls this first, with its arguments.
- * If it returns true, this process is the supervisor and must do nothing else.
+ * Lets a single executable be its own supervisor. Call it before a runner is created, and only in a
+ * program that calls `runSupervisor` whenever `isSupervisorCall` is true.
  */
-export function actAsSupervisor(args: readonly string[]): boolean {
+export function enableSupervisorCommand(): void {
   hasSupervisorCommand = true;
-  if (args[0] !== supervisorCommand || process.env['INPLACE_ATTEMPT'] === undefined) return false;
+}
+
+/** Whether a runner has started this process, with these arguments, to supervise a command. */
+export const isSupervisorCall = (args: readonly string[]): boolean =>
+  args[0] === supervisorCommand && process.env['INPLACE_ATTEMPT'] !== undefined;
+
+/** Turns this process into the supervisor. It must do nothing else afterwards. */
+export function runSupervisor(args: readonly string[]): void {
   process.argv = [process.execPath, ...args];
   compileFunction(supervisor, ['require']).call(undefined, createRequire(process.execPath));
-  return true;
 }
 
 /**

@@ -80,10 +80,12 @@ function buildError(commandLine: string, error: ExecFileException, output: strin
   return new ExecuteError(`${commandLine}: ${detail}`, classifyFailure(error), quotedOutput);
 }
 
+const errnoName = /^E[A-Z]+$/u;
+
 function classifyFailure({ killed, signal, code }: ExecFileException): FailureKind {
   if (killed || signal) return 'killed';
   // In place of an exit status, Node.js then gives the code of the system call, such as ENOENT.
-  return typeof code === 'string' && /^E[A-Z]+$/u.test(code) ? 'notStarted' : 'failed';
+  return typeof code === 'string' && errnoName.test(code) ? 'notStarted' : 'failed';
 }
 
 /** What the program had printed, if the error comes from `execute`, or else an empty string. */

@@ -92,7 +92,7 @@ class OwnNode {
   }
 
   async get(): Promise<Node | undefined> {
-    if (this.isHostName) return this.findByList();
+    if (this.isHostName) return this.listAndLearnName();
     try {
       return await this.client
         .get<Node>(resources.nodes, { name: this.name }, { signal: this.signal })
@@ -101,12 +101,12 @@ class OwnNode {
       // Gardener's authorizer refuses, or fails, a get of a Node that does not exist yet. It always
       // allows a list.
       if (!isKubeError(error) || ![403, 500].includes(error.code)) throw error;
-      return this.findByList().catch(() => Promise.reject(error));
+      return this.listAndLearnName().catch(() => Promise.reject(error));
     }
   }
 
   async resolveName(): Promise<string> {
-    if (this.isHostName && (await this.findByList()) === undefined) {
+    if (this.isHostName && (await this.listAndLearnName()) === undefined) {
       throw new Error(`no Node has the host name ${this.name}`);
     }
     return this.name;
@@ -131,7 +131,7 @@ class OwnNode {
   }
 
   /** Once this has found the Node, all later requests use the Node's name. */
-  private async findByList(): Promise<Node | undefined> {
+  private async listAndLearnName(): Promise<Node | undefined> {
     const request = { ...this.selector(), signal: this.signal };
     const { items } = await this.client.list<Node>(resources.nodes, request);
     if (items.length > 1) {

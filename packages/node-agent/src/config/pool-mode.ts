@@ -25,7 +25,7 @@ import { createPoolList } from '../adapters/pool-list.js';
 import { systemClock } from '../adapters/system-clock.js';
 import { layout } from '../install/layout.js';
 import { type AgentConfig, defaultHealth } from './agent-config.js';
-import { withKubeconfig } from './kubelet-kubeconfig.js';
+import { withExistingKubeconfig } from './kubelet-kubeconfig.js';
 import { openClient } from './ports-from-config.js';
 import type { RunningProgram } from './start-periodic-tasks.js';
 
@@ -47,7 +47,7 @@ export async function awaitConnection(
   const { clientOptions, log, signal, defer } = context;
   let lastLoggedError: string | undefined;
   while (!signal.aborted) {
-    const config = (await withKubeconfig(context.config)) ?? context.config;
+    const config = (await withExistingKubeconfig(context.config)) ?? context.config;
     try {
       const client = await openClient(config, clientOptions);
       defer('client', () => client.close());
@@ -134,7 +134,7 @@ function createPoolPorts({ config, client, ports, signal }: RunningProgram): Poo
       /\bstopping$/.test((await runSystemctl('is-system-running').catch(outputOf)).trim()),
     unlessInstalling: async (work) => {
       const lock = await acquireAgentLock(await belowRoot(root, layout.runtime, 'itself'));
-      if (!lock.isHeld) return false;
+      if (!lock.isAcquired) return false;
       try {
         await work();
       } finally {

@@ -177,7 +177,7 @@ async function takeLock(
     try {
       const lock = await acquireAgentLock(config.root);
       ports.problems.clear('lock');
-      if (lock.isHeld) return lock.release;
+      if (lock.isAcquired) return lock.release;
       throw new StartError('AGENT_RUNNING', {
         where: `process ${lock.pid}`,
         detail: 'another agent runs on this node',

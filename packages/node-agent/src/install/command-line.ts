@@ -14,7 +14,7 @@ import type { AgentConfig } from '../config/agent-config.js';
 import {
   kubeadmKubeconfig,
   listKubeconfigPaths,
-  withKubeconfig,
+  withExistingKubeconfig,
 } from '../config/kubelet-kubeconfig.js';
 import { parseAgentConfig, readAgentConfigFile } from '../config/read-agent-config.js';
 import { findChildName } from './child-process.js';
@@ -166,7 +166,7 @@ function runForGardener({ command, force, target, release }: Invocation): Promis
       case 'update':
         return update(target, release);
       case 'uninstall':
-        return uninstall(target, force);
+        return uninstall(target, { force });
     }
   });
 }
@@ -175,7 +175,7 @@ async function runForPools(invocation: Invocation): Promise<string> {
   const { command, force, config, release } = invocation;
   const target = { ...invocation.target, service: poolService };
   if (command === 'uninstall') {
-    return withInstallerLock(target.disk, 'pools', () => uninstallForPools(target, force));
+    return withInstallerLock(target.disk, 'pools', () => uninstallForPools(target, { force }));
   }
 
   const isMachineRunning = target.services !== undefined;
@@ -191,7 +191,7 @@ async function runForPools(invocation: Invocation): Promise<string> {
 async function requireKubeconfig(config: AgentConfig, disk: Disk): Promise<void> {
   const willJoin =
     (await disk.has('/usr/bin/kubeadm')) && !(await disk.has('/var/lib/kubelet/pods'));
-  const hasKubeconfig = (await withKubeconfig(config)) !== undefined;
+  const hasKubeconfig = (await withExistingKubeconfig(config)) !== undefined;
   const willGetKubeconfig = willJoin && config.kubeconfig === kubeadmKubeconfig;
   if (hasKubeconfig || willGetKubeconfig) return;
 
@@ -212,7 +212,7 @@ async function withInstallerLock(
   work: () => Promise<string>,
 ): Promise<string> {
   const lock = await acquireAgentLock(await disk.locate(layout.runtime));
-  if (!lock.isHeld) {
+  if (!lock.isAcquired) {
     const where = `process ${lock.pid}`;
     const help = 'wait for it to end';
     if (mode === 'pools') {

@@ -3,7 +3,7 @@
 import { relative, resolve } from 'node:path';
 import { runProgram } from '@gardener-inplace/kube-runtime';
 import { describeStartFailure } from '@gardener-inplace/kube-runtime/internal';
-import { actAsSupervisor } from '../adapters/command-trace.js';
+import { enableSupervisorCommand, isSupervisorCall, runSupervisor } from '../adapters/command-trace.js';
 import { agentProgram } from '../agent-program.js';
 import type { AgentConfig } from '../config/agent-config.js';
 import { badArguments, commandsHelp, isInstallerCommand, runInstaller } from './command-line.js';
@@ -12,8 +12,11 @@ import { exitCodeOf } from './pool-installer.js';
 
 /** Runs what the command line asks for. The bundle of `npm run agent-binary` calls this. */
 export async function runExecutable(version: string, licenses: () => string): Promise<void> {
-  const [firstArgument = '', ...otherArguments] = process.argv.slice(2);
-  if (actAsSupervisor([firstArgument, ...otherArguments])) return;
+  const args = process.argv.slice(2);
+  enableSupervisorCommand();
+  if (isSupervisorCall(args)) return runSupervisor(args);
+
+  const [firstArgument = '', ...otherArguments] = args;
   if (firstArgument === 'licenses') return console.log(licenses());
 
   // The installer copies /proc/self/exe, not `process.execPath`. When a pod starts the executable

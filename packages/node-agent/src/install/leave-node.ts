@@ -6,7 +6,7 @@ import { createNodeApi } from '../adapters/kube-node-api.js';
 import { programName } from '../adapters/kubeconfig-access.js';
 import { systemClock } from '../adapters/system-clock.js';
 import type { AgentConfig } from '../config/agent-config.js';
-import { withKubeconfig } from '../config/kubelet-kubeconfig.js';
+import { withExistingKubeconfig } from '../config/kubelet-kubeconfig.js';
 import { isFoundByLabel, openClient } from '../config/ports-from-config.js';
 
 const deadlineMilliseconds = 15_000;
@@ -42,7 +42,7 @@ async function removeAnnotations(config: AgentConfig | undefined): Promise<void>
 
   const nodeName = config.nodeName;
   const findByHostName = isFoundByLabel(config);
-  const client = await openClient((await withKubeconfig(config)) ?? config, {
+  const client = await openClient((await withExistingKubeconfig(config)) ?? config, {
     userAgent: programName,
     fieldManager: programName,
   });

@@ -54,8 +54,10 @@ interface ImageSource {
 export const isEntryOurs = async (disk: Disk): Promise<boolean> =>
   (await disk.linkTarget(layout.entry)) === basename(layout.executable);
 
+const configFileName = /^config.*\.yaml$/;
+
 export const listOriginalConfigs = async (disk: Disk): Promise<readonly string[]> =>
-  (await disk.list(layout.originalState)).filter((name) => /^config.*\.yaml$/.test(name));
+  (await disk.list(layout.originalState)).filter((name) => configFileName.test(name));
 
 /**
  * Saves the executable, unit and config files that `uninstall` needs. A repeated run never saves

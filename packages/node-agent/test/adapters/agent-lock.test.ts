@@ -15,10 +15,10 @@ const folder = (): string => join(root, 'var/lib/gardener-inplace-node-agent');
 describe("the agent's lock", () => {
   it('is held by one process at a time, and leaves nothing behind', async () => {
     const lock = await acquireAgentLock(root);
-    expect(await acquireAgentLock(root)).toEqual({ isHeld: false, pid: process.pid });
-    if (lock.isHeld) await lock.release();
+    expect(await acquireAgentLock(root)).toEqual({ isAcquired: false, pid: process.pid });
+    if (lock.isAcquired) await lock.release();
     expect(readdirSync(folder())).toEqual([]);
-    expect((await acquireAgentLock(root)).isHeld).toBe(true);
+    expect((await acquireAgentLock(root)).isAcquired).toBe(true);
     expect(readdirSync(folder())).toEqual(['agent.lock']);
   });
 
@@ -41,8 +41,8 @@ describe("the agent's lock", () => {
     ['nobody', ''],
   ])('is taken over from %s', async (_, content) => {
     const first = await acquireAgentLock(root);
-    if (first.isHeld) await first.release();
+    if (first.isAcquired) await first.release();
     writeFileSync(join(folder(), 'agent.lock'), content);
-    expect((await acquireAgentLock(root)).isHeld).toBe(true);
+    expect((await acquireAgentLock(root)).isAcquired).toBe(true);
   });
 });

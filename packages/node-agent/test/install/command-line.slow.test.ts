@@ -145,7 +145,7 @@ describe('install --root', () => {
     const { install, root } = prepare();
     const lock = await acquireAgentLock(join(root, 'run/gardener-inplace-installer'));
     await expect(install()).rejects.toMatchObject({ code: 'INSTALLER_RUNNING' });
-    if (lock.isHeld) await lock.release();
+    if (lock.isAcquired) await lock.release();
   });
 });
 

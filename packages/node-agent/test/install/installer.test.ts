@@ -77,7 +77,7 @@ describe('install', () => {
     expect(started()).toBe('ours 2');
     await update(target, release('ours 3'));
     expect(started()).toBe('ours 3');
-    await uninstall(target, false);
+    await uninstall(target, { force: false });
     expect(files()).toEqual(shootNode('v1'));
   });
 
@@ -150,21 +150,21 @@ describe('uninstall', () => {
   ])('leaves %s as it was before install, without a registry', async (_, before, running) => {
     const { target, state, files } = await installed('settings', before);
     state.isRegistryUp = false;
-    await uninstall(target, false);
+    await uninstall(target, { force: false });
     expect([files(), state.running]).toEqual([before, running]);
   });
 
   it('hands back to the version that the last applied config names', async () => {
     const { target, state, files } = await afterGardenerUpgrade();
-    await uninstall(target, false);
+    await uninstall(target, { force: false });
     expect([files(), state.running]).toEqual([shootNode('v2'), 'original:v2']);
   });
 
   it('stays if that version cannot be pulled; forced, it restores the saved version with its config', async () => {
     const machine = await afterGardenerUpgrade();
     machine.state.isRegistryUp = false;
-    await expectRefusal(machine, 'IMAGE_PULL_FAILED', () => uninstall(machine.target, false));
-    await uninstall(machine.target, true);
+    await expectRefusal(machine, 'IMAGE_PULL_FAILED', () => uninstall(machine.target, { force: false }));
+    await uninstall(machine.target, { force: true });
     expect(machine.state.running).toBe('original:v1');
     expect(machine.read('/var/lib/gardener-node-agent/config-v1.yaml')).toBe(
       'kind: NodeAgentConfiguration',
@@ -174,7 +174,7 @@ describe('uninstall', () => {
   it('stays if gardener-node-agent does not stay up', async () => {
     const machine = await installed();
     machine.state.crashing = 'original:v1';
-    await expectRefusal(machine, 'SWITCH_FAILED', () => uninstall(machine.target, false));
+    await expectRefusal(machine, 'SWITCH_FAILED', () => uninstall(machine.target, { force: false }));
   });
 
   it.each([
@@ -183,14 +183,14 @@ describe('uninstall', () => {
   ])('refuses with %s', async (code, name, content) => {
     const machine = await installed();
     machine.write({ [`/var/lib/gardener-inplace-node-agent/${name}`]: content });
-    await expectRefusal(machine, code, () => uninstall(machine.target, false));
+    await expectRefusal(machine, code, () => uninstall(machine.target, { force: false }));
   });
 
   it('keeps the saved executable if its unit is no longer known', async () => {
     const machine = await installed();
     await machine.target.disk.remove('/var/lib/gardener-inplace-node-agent/installation.json');
     await machine.target.disk.remove('/var/lib/gardener-node-agent/last-applied-osc.yaml');
-    await expectRefusal(machine, 'RECORD_UNREADABLE', () => uninstall(machine.target, false));
+    await expectRefusal(machine, 'RECORD_UNREADABLE', () => uninstall(machine.target, { force: false }));
   });
 
   it('leaves alone an agent that was installed from npm', async () => {
@@ -199,7 +199,7 @@ describe('uninstall', () => {
       [agentConfig]: 'settings',
     };
     const { target, files } = createMachine(before);
-    expect(await uninstall(target, true)).toBe('The agent is not installed.');
+    expect(await uninstall(target, { force: true })).toBe('The agent is not installed.');
     expect(files()).toEqual(before);
   });
 });
@@ -223,7 +223,7 @@ describe('interrupted before any one of its changes', () => {
       () => installed('needs ours 2'),
       (target, { release }) => update(target, release('ours 1', 'needs ours 1')),
     ],
-    ['uninstall', afterGardenerUpgrade, (target) => uninstall(target, false)],
+    ['uninstall', afterGardenerUpgrade, (target) => uninstall(target, { force: false })],
   ])(
     '%s leaves an agent that can start, and a second run completes it',
     async (_, prepare, command) => {

@@ -235,8 +235,8 @@ describe('uninstall', () => {
     const { target, files, state } = await installed({
       success: { revision: 'revision', relapses: 0 },
     });
-    expect(await uninstallForPools(target, false)).toBe('Removed the agent.');
-    await uninstallForPools(target, false);
+    expect(await uninstallForPools(target, { force: false })).toBe('Removed the agent.');
+    await uninstallForPools(target, { force: false });
     expect([files(), state.jobs]).toEqual([{}, ['stop gardener-inplace-node-agent.service']]);
   });
 
@@ -245,9 +245,9 @@ describe('uninstall', () => {
     async (_, journal) => {
       const machine = await installed(journal);
       await expectRefusal(machine, 'UPDATE_IN_PROGRESS', () =>
-        uninstallForPools(machine.target, false),
+        uninstallForPools(machine.target, { force: false }),
       );
-      await uninstallForPools(machine.target, true);
+      await uninstallForPools(machine.target, { force: true });
       expect([machine.files(), machine.state.running]).toEqual([{}, undefined]);
     },
   );
@@ -255,7 +255,7 @@ describe('uninstall', () => {
   it('cleans the Node once the agent has stopped, and passes on a warning', async () => {
     const { target, state } = await installed();
     const leaveNode = async (): Promise<string> => `a warning after ${state.jobs.join()}`;
-    expect(await uninstallForPools({ ...target, leaveNode }, false)).toBe(
+    expect(await uninstallForPools({ ...target, leaveNode }, { force: false })).toBe(
       `Removed the agent.\na warning after stop ${poolService.name}`,
     );
   });
@@ -264,7 +264,7 @@ describe('uninstall', () => {
     const { target, install, files } = createPoolMachine(shootNode('v1'));
     await install('v1', 'settings');
     expect(files()).toEqual({ ...shootNode('v1'), ...installation('v1', 'settings') });
-    await uninstallForPools(target, false);
+    await uninstallForPools(target, { force: false });
     expect(files()).toEqual(shootNode('v1'));
   });
 });
