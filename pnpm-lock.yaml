@@ -379,7 +379,7 @@ importers:
         specifier: workspace:*
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../node-state
       '@gardener-inplace/node-update':
         specifier: workspace:*

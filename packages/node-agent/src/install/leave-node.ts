@@ -1,6 +1,6 @@
 // Removes the agent's annotations from its Node when the agent is uninstalled.
 import { marks } from '@gardener-inplace/api';
-import { poolView } from '@gardener-inplace/node-state/agent';
+import { suffixedKeys } from '@gardener-inplace/node-state/internal';
 import { messageOf } from '@gardener-inplace/node-update/internal';
 import { createNodeApi } from '../adapters/kube-node-api.js';
 import { programName } from '../adapters/kubeconfig-access.js';
@@ -62,7 +62,7 @@ async function removeAnnotations(config: AgentConfig | undefined): Promise<void>
       labels?.[marks.updateResult] === 'failed' || labels?.[marks.updateFailed] !== undefined;
     const keys = [
       ...agentAnnotations,
-      ...poolView(node, '').keys,
+      ...suffixedKeys(node),
       ...(hasFailed ? [] : [marks.attempt]),
     ];
 
