@@ -29,10 +29,11 @@ export async function leaveNode(config: AgentConfig | undefined): Promise<string
     await removeAnnotations(config);
     return undefined;
   } catch (error) {
-    const removals = [...agentAnnotations, marks.attempt].map((key) => `${key}-`).join(' ');
+    const removals = agentAnnotations.map((key) => `${key}-`).join(' ');
     return (
       `The agent's annotations may still be on the Node: ${messageOf(error)}\n` +
-      `  help: kubectl annotate node NAME ${removals}`
+      `  help: kubectl annotate node NAME ${removals}\n` +
+      `  help: unless its last update has failed, also run kubectl annotate node NAME ${marks.attempt}-`
     );
   }
 }
