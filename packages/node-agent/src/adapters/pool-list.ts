@@ -41,8 +41,10 @@ class PoolLister {
     try {
       if (from === 'cache' && this.lastList !== undefined) {
         const metadata = await this.request(from, { metadataOnly: true });
-        const isUnchanged = fingerprintGenerations(metadata) === this.lastList.generations;
-        if (isUnchanged) return this.lastList.pools;
+        // An overlapping call may have failed during the request, and forgotten the last list.
+        const { lastList } = this;
+        const generations = fingerprintGenerations(metadata);
+        if (lastList !== undefined && lastList.generations === generations) return lastList.pools;
       }
       return this.remember(await this.request(from, { metadataOnly: false }));
     } catch (error) {

@@ -114,6 +114,22 @@ it('passes a failure on, and reads the specs afterwards', async () => {
   expect((await list()).targets).toEqual(['restored']);
 });
 
+it('reads the specs if an overlapping call has failed', async () => {
+  let duringNextList: (() => Promise<unknown>) | undefined;
+  const list: KubeClient['list'] = async (resource, options) => {
+    const action = duringNextList;
+    duringNextList = undefined;
+    await action?.();
+    return client.list<never>(resource, options);
+  };
+  const listPools = createPoolList({ list }, new AbortController().signal);
+  await listPools('cache');
+  cluster.faults.add({ match: { verb: 'list' }, times: 1, effect: { type: 'error', code: 403 } });
+  restore();
+  duringNextList = () => listPools('cache').catch(() => undefined);
+  expect((await listPools('cache')).pools[0]?.spec.target).toBe('restored');
+});
+
 it('always reads a pool that has no generation', async () => {
   const list = start();
   cluster.store.put(resources.inPlacePools, poolOf('a', 'v1'));
