@@ -6,8 +6,7 @@ import { heapBytes, kibibyte } from './memory.js';
  * An API server opens one connection for each review in progress. With TLS and full headers, one
  * takes about a quarter of the 256 KiB that are allowed for it here.
  */
-const maximumConnections = (): number =>
-  Math.max(512, Math.floor(heapBytes() / (256 * kibibyte)));
+const maximumConnections = (): number => Math.max(512, Math.floor(heapBytes() / (256 * kibibyte)));
 
 /**
  * An API server does not pipeline, but its next request may arrive just before the last response

@@ -19,7 +19,12 @@ import { poolWebhookAccess, poolWebhookConfiguration } from './in-place-pools.js
 import { admissionAccess } from './questions.js';
 import { selfSignedAccess, selfSignedGuard } from './self-signed.js';
 import { webhookConfiguration } from './webhook-configuration.js';
-import { authorityProblems, authoritySchema, questionsSchema, type WebhookPlace } from './webhook-options.js';
+import {
+  authorityProblems,
+  authoritySchema,
+  questionsSchema,
+  type WebhookPlace,
+} from './webhook-options.js';
 
 /** Options of `webhookManifests`. */
 export interface WebhookManifestOptions {

@@ -269,10 +269,7 @@ async function stopCommand(runner: Runner, attempt: string): Promise<void> {
  * Returns the trace of an attempt, with the output if it has ended. Also relays any new output, and
  * removes the temporary file of a supervisor that was killed.
  */
-async function collectTrace(
-  runner: Runner,
-  attempt: string,
-): Promise<CommandTrace | undefined> {
+async function collectTrace(runner: Runner, attempt: string): Promise<CommandTrace | undefined> {
   const { files, relay } = runner;
   const traceFile = await locateFile(runner, files.commandTrace);
   const isAlive = await isRunning(runner, attempt);

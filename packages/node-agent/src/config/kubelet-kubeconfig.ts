@@ -34,7 +34,9 @@ export const listKubeconfigPaths = ({
  * Returns the config with `kubeconfig` set to the first of its possible paths that exists, or
  * undefined if none exists. A config without `kubeconfig` is returned unchanged.
  */
-export async function withExistingKubeconfig(config: AgentConfig): Promise<AgentConfig | undefined> {
+export async function withExistingKubeconfig(
+  config: AgentConfig,
+): Promise<AgentConfig | undefined> {
   const files = createRootedFiles(config.root);
   for (const kubeconfig of listKubeconfigPaths(config)) {
     if (await exists(files, kubeconfig)) return { ...config, kubeconfig };

@@ -3,7 +3,11 @@
 import { relative, resolve } from 'node:path';
 import { runProgram } from '@gardener-inplace/kube-runtime';
 import { describeStartFailure } from '@gardener-inplace/kube-runtime/internal';
-import { enableSupervisorCommand, isSupervisorCall, runSupervisor } from '../adapters/command-trace.js';
+import {
+  enableSupervisorCommand,
+  isSupervisorCall,
+  runSupervisor,
+} from '../adapters/command-trace.js';
 import { agentProgram } from '../agent-program.js';
 import type { AgentConfig } from '../config/agent-config.js';
 import { badArguments, commandsHelp, isInstallerCommand, runInstaller } from './command-line.js';

@@ -79,7 +79,10 @@ export const notInstalled = (unit: string): StartError =>
  * Hands the node back to gardener-node-agent if it has one. Credentials and everything that a
  * config put on the node stay.
  */
-export async function uninstall(target: InstallTarget, { force }: { readonly force: boolean }): Promise<string> {
+export async function uninstall(
+  target: InstallTarget,
+  { force }: { readonly force: boolean },
+): Promise<string> {
   const { disk } = target;
   await removeTemporaries(disk);
   const wasInCharge = await isInCharge(disk);

@@ -57,7 +57,10 @@ export async function installForPools(target: InstallTarget, release: Release): 
 /**
  * Removes the agent. With `force` it does so even during an update, whose command keeps running.
  */
-export async function uninstallForPools(target: InstallTarget, { force }: { readonly force: boolean }): Promise<string> {
+export async function uninstallForPools(
+  target: InstallTarget,
+  { force }: { readonly force: boolean },
+): Promise<string> {
   const { disk } = target;
   const { run, command } = force ? {} : await readPoolJournal(disk);
   if (run !== undefined || command !== undefined) throw updateInProgress(', or add --force');

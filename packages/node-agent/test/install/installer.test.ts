@@ -163,7 +163,9 @@ describe('uninstall', () => {
   it('stays if that version cannot be pulled; forced, it restores the saved version with its config', async () => {
     const machine = await afterGardenerUpgrade();
     machine.state.isRegistryUp = false;
-    await expectRefusal(machine, 'IMAGE_PULL_FAILED', () => uninstall(machine.target, { force: false }));
+    await expectRefusal(machine, 'IMAGE_PULL_FAILED', () =>
+      uninstall(machine.target, { force: false }),
+    );
     await uninstall(machine.target, { force: true });
     expect(machine.state.running).toBe('original:v1');
     expect(machine.read('/var/lib/gardener-node-agent/config-v1.yaml')).toBe(
@@ -174,7 +176,9 @@ describe('uninstall', () => {
   it('stays if gardener-node-agent does not stay up', async () => {
     const machine = await installed();
     machine.state.crashing = 'original:v1';
-    await expectRefusal(machine, 'SWITCH_FAILED', () => uninstall(machine.target, { force: false }));
+    await expectRefusal(machine, 'SWITCH_FAILED', () =>
+      uninstall(machine.target, { force: false }),
+    );
   });
 
   it.each([
@@ -190,7 +194,9 @@ describe('uninstall', () => {
     const machine = await installed();
     await machine.target.disk.remove('/var/lib/gardener-inplace-node-agent/installation.json');
     await machine.target.disk.remove('/var/lib/gardener-node-agent/last-applied-osc.yaml');
-    await expectRefusal(machine, 'RECORD_UNREADABLE', () => uninstall(machine.target, { force: false }));
+    await expectRefusal(machine, 'RECORD_UNREADABLE', () =>
+      uninstall(machine.target, { force: false }),
+    );
   });
 
   it('leaves alone an agent that was installed from npm', async () => {
