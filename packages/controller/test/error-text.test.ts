@@ -45,6 +45,18 @@ it.each(execaEndings)("execa's output is left out after: %s", (ending) => {
   });
 });
 
+it("keeps what a caller has put before execa's message, or in its place", () => {
+  const prefixed = execaError('Command failed with exit code 1');
+  prefixed.message = `step 2: ${prefixed.message}`;
+  const reworded = execaError('Command failed with exit code 1');
+  reworded.message = 'the disk is locked';
+
+  expect([prefixed, reworded].map(describeErrorForNode)).toEqual([
+    'step 2: flash failed with exit code 1',
+    'the disk is locked',
+  ]);
+});
+
 it.each<[string, () => unknown, forNode: string, forLog?: string]>([
   ['execFile', failingCommand, 'sh failed with exit code 3'],
   ['exec', () => promisify(exec)(`A=${secret} false`), 'a command failed with exit code 1'],

@@ -94,8 +94,12 @@ function withoutOutput(message: string, errors: readonly unknown[]): string {
   for (const error of errors) {
     const { command, message: fullMessage, shortMessage } = Object(error) as CommandFields;
     const isFromExeca = typeof command === 'string' && typeof shortMessage === 'string';
-    if (!isFromExeca || typeof fullMessage !== 'string' || fullMessage === '') continue;
-    text = text.split(fullMessage).join(shortMessage);
+    if (!isFromExeca || typeof fullMessage !== 'string') continue;
+
+    // A caller may have put its own words before execa's message, or in its place.
+    const start = fullMessage.indexOf(shortMessage);
+    if (start === -1) continue;
+    text = text.split(fullMessage).join(fullMessage.slice(0, start + shortMessage.length));
   }
   return text;
 }
