@@ -117,7 +117,8 @@ function collectOutput(child: ChildProcess, onTooMuch: () => void): readonly Buf
 }
 
 function kill(child: ChildProcess): void {
-  child.kill('SIGKILL');
+  // For a child that has just failed to start, Node.js would signal our own process group.
+  if (child.pid !== undefined) child.kill('SIGKILL');
   // What the plugin started may hold its output open after it, and would keep this process alive.
   child.stdout?.destroy();
   child.unref();
