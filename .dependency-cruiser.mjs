@@ -76,6 +76,7 @@ const layers = {
     'replicas',
   ],
   'rollout/src/core': [
+    'kinds.ts',
     'record',
     'node.ts',
     'gate.ts',

@@ -191,7 +191,7 @@ export function describePodErrors(pods: readonly Pod[]): readonly string[] {
 }
 
 /** Returns the error of a pod that crashes or cannot start, as a phrase that follows its name. */
-export function findPodError(pod: Pod): string | undefined {
+function findPodError(pod: Pod): string | undefined {
   // An error does not depend on the time or on the node.
   const anyTime = 0;
   const problem = diagnosePod(pod, anyTime, undefined);
