@@ -20,6 +20,12 @@ it("a node without Gardener's config file has no settings from it", async () => 
   expect(await read({})).toEqual({});
 });
 
+it('a file may leave out how often tokens are synced', async () => {
+  expect(await read({ 'config.yaml': 'apiServer: { server: "https://api.example" }' })).toEqual({
+    apiServer: 'https://api.example',
+  });
+});
+
 it('the file written last counts, also after a rollback', async () => {
   const text = `
 kind: NodeAgentConfiguration
