@@ -1,8 +1,9 @@
-import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { createManualClock, KubeError } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import type { Write } from '@gardener-inplace/rollout';
 import { describe, expect, it } from '@jest/globals';
+import { readNode } from '../src/loop/cached-objects.js';
 import type { Step } from '../src/loop/driver.js';
 import { ChangeFilter } from '../src/node-pools/change-filter.js';
 import { mustPlanAgainAtOnce } from '../src/node-pools/driver.js';
@@ -61,11 +62,21 @@ describe('a change causes a plan', () => {
     }) as unknown as CheckedObject<Pod>;
   const budget = (namespace: string) =>
     ({ metadata: { namespace } }) as CheckedObject<PodDisruptionBudget>;
+  const drained = readNode({
+    metadata: { name: 'z' },
+    status: { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason: 'DrainSuccessful' }] },
+  });
+  const cordoned = readNode({
+    metadata: { name: 'z', annotations: { [marks.cordonOwner]: 'cpu' } },
+    spec: { unschedulable: true },
+  });
 
   it.each<[string, (filter: ChangeFilter) => boolean, boolean, boolean]>([
     ['a member', (filter) => filter.matchesNode(node('new', 'gpu')), true, true],
     ['a node that was read', (filter) => filter.matchesNode(node('a', 'cpu')), true, false],
     ['another node', (filter) => filter.matchesNode(node('z', 'cpu')), false, false],
+    ['a node that Gardener has drained', (filter) => filter.matchesNode(drained), true, false],
+    ['a node that another pool cordoned', (filter) => filter.matchesNode(cordoned), true, false],
     ['a pod on a node that was read', (filter) => filter.matchesPod(pod('a', 'db')), true, false],
     ['a pod of a followed workload', (filter) => filter.matchesPod(pod('z', 'web')), true, false],
     ['another pod', (filter) => filter.matchesPod(pod('z', 'db')), false, false],
