@@ -90,6 +90,19 @@ describe('metrics of the webhook', () => {
   );
 });
 
+describe('the log of the webhook', () => {
+  it('has the error of a route that throws', async () => {
+    const err = new Error('broken');
+    const error = jest.fn();
+    await start({
+      log: { ...silentLogger, error },
+      routes: { '/validate': () => Promise.reject(err) },
+    });
+    expect(await post('/validate')).toBe(500);
+    expect(error.mock.calls).toEqual([[{ err }, 'Admission request failed']]);
+  });
+});
+
 describe('metrics of the certificate', () => {
   let directory: string;
   beforeEach(async () => {
