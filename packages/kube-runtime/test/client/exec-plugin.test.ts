@@ -35,7 +35,8 @@ it('kills a plugin that hangs once the last request that waits for it is given u
     };
   };
   const starting = nextChild();
-  const [giveUpFirst, giveUpLast] = [startRequest(), startRequest()];
+  const giveUpFirst = startRequest();
+  const giveUpLast = startRequest();
   const plugin = await starting;
 
   await giveUpFirst();
