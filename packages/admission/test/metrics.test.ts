@@ -93,13 +93,13 @@ describe('metrics of the webhook', () => {
 describe('the log of the webhook', () => {
   it('has the error of a route that throws', async () => {
     const err = new Error('broken');
-    const error = jest.fn();
+    const logged: unknown[] = [];
     await start({
-      log: { ...silentLogger, error },
+      log: { ...silentLogger, error: (...line: unknown[]) => logged.push(line) },
       routes: { '/validate': () => Promise.reject(err) },
     });
     expect(await post('/validate')).toBe(500);
-    expect(error.mock.calls).toEqual([[{ err }, 'Admission request failed']]);
+    expect(logged).toEqual([[{ err }, 'Admission request failed']]);
   });
 });
 
