@@ -37,6 +37,8 @@ const leavesNoState: Readonly<Record<string, string>> = {
   'packages/declared-features/test/usage/usage.test.ts': 'what an example prints',
   'packages/kube-runtime/test/client/connection-options.slow.test.ts':
     'how long a socket tries one address, which can not be read',
+  'packages/kube-runtime/test/client/exec-plugin.test.ts':
+    'a signal that would end the test itself',
   'packages/kube-runtime/test/client/watch.slow.test.ts':
     'the keep-alive of a socket, which can not be read',
   'packages/node-update/test/pools/reports.test.ts': 'the random part of a pause',
