@@ -104,6 +104,10 @@ function argumentsOf(call: Call): readonly (keyof Objects)[] {
   return [...used];
 }
 
+/** The documented errors for an object of another kind, and for another profile or Shoot. */
+const wrongObject =
+  /^TypeError: (expected an? |mergeCloudProfile:|nextMaintenance:|asUpdateOf: the manifest is for)/;
+
 describe('whatever an object holds', () => {
   const draining = stages.find(({ node }) => decodeNode(node).phase === 'Draining')!;
 
@@ -131,12 +135,7 @@ describe('whatever an object holds', () => {
           try {
             call({ ...draining, [name]: object });
           } catch (error) {
-            // So is an object of another kind, or a profile that is not the one that it should be.
-            if (
-              /^TypeError: (expected an? |mergeCloudProfile:|nextMaintenance:)/.test(String(error))
-            ) {
-              continue;
-            }
+            if (wrongObject.test(String(error))) continue;
             thrown.set(String((error as Error).stack?.split('\n', 4).join(' ')), place);
           }
         }
