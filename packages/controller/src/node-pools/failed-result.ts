@@ -3,16 +3,18 @@
 import { isRecord } from '@gardener-inplace/api/internal';
 
 /**
- * Throws if the result is a failed response, a failed process or a rejected promise, or a list with
- * one. The messages that are built here name at most a host, because a path, a body or an output
- * may hold a secret. An error that the result carries, such as execa's, is thrown as it is, so pass
- * it through `describeErrorForLog` or `describeErrorForNode` before showing it.
+ * Throws if the result is an error, a failed response, a failed process, a rejected promise or
+ * `{ ok: false }`, or a list with one. The messages that are built here name at most a host,
+ * because a path, a body or an output may hold a secret. An error that the result carries, such as
+ * execa's, is thrown as it is, so pass it through `describeErrorForLog` or `describeErrorForNode`
+ * before showing it.
  */
 export function throwIfFailed(result: unknown): void {
   if (Array.isArray(result)) {
     for (const each of result) throwIfFailed(each);
     return;
   }
+  if (result instanceof Error) throw result;
   if (!isRecord(result)) return;
 
   if (result['status'] === 'rejected' && 'reason' in result) throw result['reason'];
@@ -20,8 +22,10 @@ export function throwIfFailed(result: unknown): void {
   throwIfFailedProcess(result);
 
   const status = statusOf(result);
-  if (status === undefined || (status >= 200 && status < 300)) return;
-  throw new Error(`${hostOf(result) ?? 'the server'} answered with status ${status}`);
+  if (status !== undefined && (status < 200 || status >= 300)) {
+    throw new Error(`${hostOf(result) ?? 'the server'} answered with status ${status}`);
+  }
+  if (result['ok'] === false) throw new Error('the result has ok: false');
 }
 
 /** Recognizes the results of `spawnSync`, and those of execa with `reject: false`. */

@@ -46,10 +46,10 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
   readonly target: string | (() => string);
   /**
    * Updates one drained node. It has failed if it throws, or resolves with an HTTP response whose
-   * status is not 2xx, a failed process or a rejected result of `Promise.allSettled`. Any other
-   * result is a success. It is called once per attempt, and again only after a stop, a crash, a
-   * lost connection or a retry, and a new drain. `signal` aborts at the policy's `updateTimeout`
-   * and when the rollout's own signal does, and for no other reason.
+   * status is not 2xx, a failed process, a rejected result of `Promise.allSettled`, an `Error` or
+   * `{ ok: false }`. Any other result is a success. It is called once per attempt, and again only
+   * after a stop, a crash, a lost connection or a retry, and a new drain. `signal` aborts at the
+   * policy's `updateTimeout` and when the rollout's own signal does, and for no other reason.
    * Default: agents update the nodes.
    */
   readonly update?:
