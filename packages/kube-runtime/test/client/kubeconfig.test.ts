@@ -247,3 +247,23 @@ describe('a kubeconfig', () => {
     });
   });
 });
+
+describe('the content of a kubeconfig in place of its path', () => {
+  const content = kubeconfig('https://api.test', { token: 'hunter2' });
+  const yaml = 'users:\n- name: a\n  user:\n    token: hunter2\n';
+  const encoded = Buffer.from(content).toString('base64');
+
+  it.each([
+    ['YAML in KUBECONFIG', { env: { KUBECONFIG: yaml } }],
+    ['JSON in KUBECONFIG', { env: { KUBECONFIG: content } }],
+    ['base64 in KUBECONFIG', { env: { KUBECONFIG: encoded } }],
+    ['base64 in the option', { kubeconfig: encoded }],
+    ['YAML whose lines were joined', { kubeconfig: yaml.replaceAll('\n', ' ') }],
+  ])('is refused without being quoted: %s', async (_, options) => {
+    const failure = await failureOf(createKubeClient({ userAgent: 'spec/1', ...options }));
+    expect([failure.message, failure.kubeconfig]).toEqual([
+      'the path of the kubeconfig looks like its content; save that in a file, and name the file',
+      undefined,
+    ]);
+  });
+});

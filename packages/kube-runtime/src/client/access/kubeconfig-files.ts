@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { isKubeError, KubeError } from '../error.js';
+import { isKubeError, KubeError, unusableConfig } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
 import { type KubeconfigTarget, loadKubeconfigs, resolveTarget } from './kubeconfig.js';
@@ -57,6 +57,7 @@ export const accessThroughFiles = async (
   },
 ): Promise<Access | undefined> => {
   const { env, hasFallback = false } = options;
+  refuseContentAsPath(paths);
   const fingerprint = await fingerprintFiles(paths);
   const config = await loadKubeconfigs(paths);
   if (config === undefined) return undefined;
@@ -80,6 +81,18 @@ export const accessThroughFiles = async (
     abandon: () => files.access.abandon?.(),
   };
 };
+
+/** Matches JSON, YAML even if its lines were joined, and a long run of base64. */
+const kubeconfigContent = /^\s*\{|:\s|^\w[\w+/=\s]{100,}$/;
+
+/** Other errors quote the paths, which would show the credentials in such a value. */
+function refuseContentAsPath(paths: readonly string[]): void {
+  const isContent = kubeconfigContent.test(paths.join(delimiter));
+  if (!isContent || paths.some((path) => existsSync(path))) return;
+  throw unusableConfig(
+    'the path of the kubeconfig looks like its content; save that in a file, and name the file',
+  );
+}
 
 /** Keeps the access of one context up to date with its files. */
 class KubeconfigReloader {
