@@ -2,7 +2,7 @@ import { createServer as createHttpServer, type RequestListener, type Server } f
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Route } from '@gardener-inplace/admission-handlers';
-import { requireKnownKeys } from '@gardener-inplace/api/internal';
+import { requireKnownKeys, requireOptions } from '@gardener-inplace/api/internal';
 import type { Logger, WebhookObserver } from '@gardener-inplace/kube-runtime';
 import {
   type CertificateFiles,
@@ -84,6 +84,7 @@ export async function startAdmissionServer(
   options: AdmissionServerOptions,
 ): Promise<AdmissionServer> {
   requireKnownKeys(options, optionNames, 'option');
+  requireOptions('startAdmissionServer', options, ['routes', 'log']);
   return openServer(
     options,
     options.tls === undefined ? undefined : await readCertificate(options.tls),

@@ -180,6 +180,7 @@ class InformerCore<T extends KubeObject> {
   }
 
   async run(signal: AbortSignal): Promise<void> {
+    demandOptions('informer.start', { signal }, { signal: has('addEventListener') });
     if (this.state !== 'new') throw new Error('an informer can only be started once');
     this.state = 'running';
     await this.createReflector(signal).run();

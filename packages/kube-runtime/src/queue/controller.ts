@@ -5,7 +5,7 @@ import { sleep } from '../clock/sleep.js';
 import { startTimeLimit } from '../clock/time-limit.js';
 import { waitForSync } from '../informer/informer-check.js';
 import { demandOptions, has, isText, refuseMisspeltOptions } from '../process/demand-options.js';
-import { type ReconcileResult, retryFor } from './outcome.js';
+import { type ReconcileResult, requestedDelay, retryFor } from './outcome.js';
 import type { WorkQueue } from './work-queue.js';
 
 /** Passed to every reconcile. */
@@ -195,10 +195,10 @@ const reconcileKey = async (
     ...(error !== undefined && { error }),
   });
   try {
-    const result = await reconcile(key, { signal: limit.signal, reconcileID });
+    const delay = requestedDelay(await reconcile(key, { signal: limit.signal, reconcileID }));
     queue.forget(key);
-    if (result === undefined) return report('success');
-    queue.addAfter(key, result.againAfterMilliseconds);
+    if (delay === undefined) return report('success');
+    queue.addAfter(key, delay);
     return report('requeueAfter');
   } catch (error) {
     const retry = retryFor(error);

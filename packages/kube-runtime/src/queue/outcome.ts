@@ -4,6 +4,19 @@ import { isKubeError } from '../client/error.js';
 export type ReconcileResult = void | { readonly againAfterMilliseconds: number };
 
 /**
+ * Returns after how many milliseconds a reconcile asks to run again. Any other result, such as the
+ * object from its last request, means that it is done.
+ *
+ * @throws TypeError if the delay is not a number.
+ */
+export function requestedDelay(result: unknown): number | undefined {
+  const delay: unknown = Object(result).againAfterMilliseconds;
+  if (delay === undefined) return undefined;
+  if (typeof delay === 'number' && !Number.isNaN(delay)) return delay;
+  throw new TypeError('reconcile: againAfterMilliseconds is not a number');
+}
+
+/**
  * An error that a retry cannot fix. It is reported and counted, and the key is not retried until it
  * changes.
  */

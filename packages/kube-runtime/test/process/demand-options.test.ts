@@ -123,3 +123,11 @@ describe('options that are null', () => {
     expect(probes).not.toBeInstanceOf(TypeError);
   });
 });
+
+it('an informer refuses to start without a signal, and can then still be started', async () => {
+  const informer = createInformer(client as never, nodes);
+  const controller = new AbortController();
+  await expect(informer.start(controller as never)).rejects.toThrow('signal: has the wrong type');
+  controller.abort();
+  await expect(informer.start(controller.signal)).resolves.toBeUndefined();
+});

@@ -53,6 +53,21 @@ describe('what a reconcile answers', () => {
     await stop();
   });
 
+  it.each([
+    { answer: null, result: 'success' },
+    { answer: true, result: 'success' },
+    { answer: { kind: 'Node' }, result: 'success' },
+    { answer: { againAfterMilliseconds: '5s' }, result: 'error' },
+    { answer: { againAfterMilliseconds: Number.NaN }, result: 'error' },
+  ])('$answer is reported as $result, and not repeated at once', async ({ answer, result }) => {
+    const answers: unknown[] = [answer];
+    const { queue, clock, results, stop } = run(() => answers.pop() as never);
+    queue.add('a');
+    await clock.advance(0);
+    expect(results()).toEqual([`a ${result}`]);
+    await stop();
+  });
+
   it('again after N', async () => {
     const { queue, clock, results, stop } = run(async () => ({ againAfterMilliseconds: 1000 }));
     queue.add('a');
