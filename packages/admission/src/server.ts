@@ -72,7 +72,7 @@ export interface AdmissionServer {
  * heap; one that does not fit gets status 503 and `Retry-After`.
  *
  * @throws Error if the certificate or the port cannot be used, and TypeError for an unknown
- *   option.
+ *   option, or if `routes` or `log` is missing.
  * @example
  * const server = await startAdmissionServer({
  *   routes: { '/validate/shoots': reviewRoute(shootHandler({ cloudProfileOf })) },

@@ -21,9 +21,9 @@ export type Commands = ReturnType<typeof commandsFor>;
  * // 'kubectl inplace retry gpu-1 --context prod'
  */
 export function commandsFor({ flags }: Pick<Call, 'flags'>, namespace?: string) {
-  const targetKubeconfig = flags['target-kubeconfig'];
+  const targetKubeconfig = hideKubeconfigContent(flags['target-kubeconfig']);
   const controlFlags = [
-    ...flag('--kubeconfig', flags.kubeconfig),
+    ...flag('--kubeconfig', hideKubeconfigContent(flags.kubeconfig)),
     ...flag('--context', flags.context),
   ];
   const clusterFlags = [
@@ -149,4 +149,10 @@ function quoteForShell(word: string): string {
   if (shellSafeWord.test(word)) return word;
   const escaped = word.replaceAll("'", String.raw`'\''`);
   return `'${escaped}'`;
+}
+
+/** The client accepts YAML or JSON in place of a path, and advice must not show credentials. */
+function hideKubeconfigContent(kubeconfig: string | undefined): string | undefined {
+  const isContent = kubeconfig !== undefined && /^\s*\{|\n/.test(kubeconfig);
+  return isContent ? 'FILE' : kubeconfig;
 }

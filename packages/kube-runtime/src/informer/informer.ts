@@ -57,7 +57,7 @@ export interface InformerOptions<T extends KubeObject> {
 
 /** An in-memory cache of one resource. Reads are synchronous and may be slightly stale. */
 export interface Informer<T extends KubeObject> {
-  /** Runs until the signal aborts. It can be called only once. */
+  /** Runs until the signal aborts. Rejects without a signal, and if it is called again. */
   start(signal: AbortSignal): Promise<void>;
   /**
    * Resolves with true once the first list is stored and handled, or with false if the informer

@@ -257,6 +257,8 @@ describe('the content of a kubeconfig in place of its path', () => {
     ['YAML in KUBECONFIG', { env: { KUBECONFIG: yaml } }],
     ['JSON in KUBECONFIG', { env: { KUBECONFIG: content } }],
     ['base64 in KUBECONFIG', { env: { KUBECONFIG: encoded } }],
+    ['quoted JSON after a path', { env: { KUBECONFIG: `/nowhere${delimiter}'${content}'` } }],
+    ['quoted base64', { env: { KUBECONFIG: `"${encoded}"` } }],
     ['base64 in the option', { kubeconfig: encoded }],
     ['YAML whose lines were joined', { kubeconfig: yaml.replaceAll('\n', ' ') }],
   ])('is refused without being quoted: %s', async (_, options) => {

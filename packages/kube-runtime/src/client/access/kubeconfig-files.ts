@@ -82,8 +82,8 @@ export const accessThroughFiles = async (
   };
 };
 
-/** Matches JSON, YAML even if its lines were joined, and a long run of base64. */
-const kubeconfigContent = /^\s*\{|:\s|^\w[\w+/=\s]{100,}$/;
+/** Matches JSON, YAML even if its lines were joined, and base64 that is longer than a SHA-256. */
+const kubeconfigContent = /\{\s*"|:\s|[A-Za-z\d+]{72}/;
 
 /** Other errors quote the paths, which would show the credentials in such a value. */
 function refuseContentAsPath(paths: readonly string[]): void {
