@@ -219,8 +219,8 @@ export default {
   options: {
     // Imports of types count too.
     tsPreCompilationDeps: true,
-    // It runs in the folder of a page of the manual, with what that page has installed.
-    exclude: { path: '^tools/docs/setup/' },
+    // They run in the folder of a page of the manual, with what that page has installed.
+    exclude: { path: ['^tools/docs/setup/', '^examples/[^/]+/[^/]+\\.mjs$'] },
     doNotFollow: { path: '(?:^|/)(?:node_modules|dist|\\.tsbuild)/' },
     enhancedResolveOptions: {
       exportsFields: ['exports'],

@@ -95,6 +95,8 @@ function readDirectives(page: Page, html: string, line: number): void {
 
 export const isReadme = (path: string): boolean => /^(packages\/[^/]+\/)?README\.md$/.test(path);
 
+export const isExample = (path: string): boolean => path.startsWith('examples/');
+
 /** Pages for users. Those for maintainers show the commands that CI itself is made of. */
 export const isManual = (path: string): boolean =>
-  isReadme(path) || /^docs\/(?!maintainers\/)/.test(path);
+  isReadme(path) || isExample(path) || /^docs\/(?!maintainers\/)/.test(path);

@@ -1,5 +1,13 @@
-import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import {
+  copyFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Playground, startPlayground } from '@gardener-inplace-examples/playground';
 import { startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
@@ -7,7 +15,7 @@ import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { isRunnable, runBlock } from './blocks.js';
 import { keepBusy, nodes } from './busy-cluster.js';
 import { npmScript } from './npm.js';
-import { type Failure, isReadme, type Page } from './page.js';
+import { type Failure, isExample, isReadme, type Page } from './page.js';
 import { promtoolFolder } from './promtool.js';
 import { createShell } from './shell.js';
 
@@ -72,6 +80,7 @@ function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Works
       symlinkSync(join(scratch, 'store/node_modules'), join(folder, 'node_modules'));
     }
   }
+  if (isExample(path)) copyExample(join(root, dirname(path)), folder);
   mkdirSync(join(folder, '.bin'));
   const program = (name: string, script: string) =>
     writeFileSync(join(folder, '.bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
@@ -85,6 +94,11 @@ function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Works
     }
   }
   return folder;
+}
+
+/** An example with a package.json is built in the clone. Any other is copied into a project. */
+function copyExample(example: string, folder: string): void {
+  if (!existsSync(join(example, 'package.json'))) cpSync(example, folder, { recursive: true });
 }
 
 /** Only PATH is inherited, so that no page can find the developer's own cluster. */

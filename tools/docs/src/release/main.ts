@@ -8,6 +8,7 @@ import {
   type Failure,
   forEachCluster,
   formatFailure,
+  isExample,
   isManual,
   type Page,
   parsePage,
@@ -42,7 +43,7 @@ const hasSample = ({ blocks }: Page): boolean =>
 /** A page for several clusters leaves out the real one, which adds nothing about our exports. */
 function findPages(): Page[] {
   const pages = pagesIn(release)
-    .filter(isManual)
+    .filter((path) => isManual(path) && !isExample(path))
     .map((path) => parsePage(path, readFileSync(join(release, path), 'utf8')))
     .filter(hasSample)
     .flatMap((page) =>
