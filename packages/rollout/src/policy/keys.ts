@@ -42,25 +42,25 @@ const inMilliseconds = (key: string): KeyRow => ({
 export const scheduleKeys = {
   window: {
     value: windowsValue,
-    help: "When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. An update starts only if it is expected to finish before the window closes.",
+    help: "When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. An update starts only if it is expected to finish before the window closes. If a pod's grace period is too long for every window, its node starts as early in a window as possible.",
     otherwise: 'always',
     ignoredBy: userChooses,
   },
   timeZone: {
     value: matching('^[A-Za-z][\\w+/-]{0,63}$', 'a time zone such as Europe/Berlin'),
-    help: 'IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused.',
+    help: 'IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Both follow its daylight saving time. Abbreviations such as `BST` are refused.',
     default: 'UTC',
     ignoredBy: userChooses,
   },
   excludedDays: {
     value: dayList,
-    help: 'Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated.',
+    help: 'Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. A day lasts from midnight to midnight, and needs no `window`.',
     otherwise: 'none',
     ignoredBy: userChooses,
   },
   expectedNodeDuration: {
     value: duration,
-    help: 'Assumed time to update one node, until an update has been measured. It does not include `loadBalancerDelay`. Changing either field discards the measurements.',
+    help: 'Assumed time to update one node, until an update has been measured. Then the longest of the last five updates counts, and long grace periods of pods are added. It does not include `loadBalancerDelay`. Changing either field discards the measurements.',
     default: '10m',
     ignoredBy: userChooses,
   },
@@ -91,7 +91,7 @@ export const scheduleKeys = {
   },
   waitForPods: {
     value: flag,
-    help: 'Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping.',
+    help: 'Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping. Pods of Jobs, and pods that a scale-down has removed, are not waited for. If the controller cannot read a workload as a ReplicaSet or StatefulSet, it waits at most an hour for missing pods. With this field, a wave has at most 100 nodes.',
     default: false,
     ignoredBy: userChooses,
   },
@@ -154,19 +154,19 @@ export const policyKeys = {
   ...scheduleKeys,
   order: {
     value: orComparator(enumValue('zone-balanced', 'zone-by-zone', 'oldest', 'fewest-pods')),
-    help: 'Order in which nodes are updated. Names break ties.',
+    help: 'Order in which nodes are updated. Within a zone, which is the label `topology.kubernetes.io/zone`, the oldest node goes first. `zone-by-zone` takes the zones alphabetically, and leaves a zone only when each of its nodes is updated, failed or held. In an InPlacePool, hosts that asked for the update earlier go first. Names break ties.',
     default: 'zone-balanced',
     isResolved: true,
     ignoredBy: userChooses,
   },
   maxUnavailable: {
     value: share,
-    help: "Maximum number of the pool's nodes that are unavailable at once. Nodes that you select keep to `manualMaximumParallel` instead.",
+    help: "Maximum number of the pool's nodes that are unavailable at once, for any reason. A node that still has a startup taint counts, as does one that disappeared during its update. In a Shoot, this field or `order: zone-by-zone` replaces the limits of the single MachineDeployments with one for the pool. Nodes that you select keep to `manualMaximumParallel` instead.",
     otherwise: 'what each MachineDeployment allows, or 1 under `roll` and without Gardener',
   },
   maxUnavailablePer: {
     value: byLabel(5, 'numbers of nodes, such as { example.com/rack: 1 }', count(1)),
-    help: "Maximum number of the pool's nodes that are unavailable at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without the label count as one group. `maxUnavailable` still applies.",
+    help: "Maximum number of the pool's nodes that are unavailable at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without the label count as one group, and a node that disappeared during its update counts in every group. The limit also covers nodes that you select. `maxUnavailable` still applies.",
     otherwise: 'no limit',
     agentLevel: 2,
   },
@@ -180,7 +180,7 @@ export const policyKeys = {
   },
   manualMaximumParallel: {
     value: count(),
-    help: "Maximum number of nodes that are updated at once in a manual pool. Under `roll`, it lowers `maxUnavailable`. A provider's machine controller ignores it, and drains every node that you select.",
+    help: "Maximum number of nodes that are updated at once in a manual pool. A node counts until it is healthy again. Under `roll`, it lowers `maxUnavailable`. A provider's machine controller ignores it, and drains every node that you select.",
     otherwise: 'the same as `maxUnavailable` without Gardener, and no limit in a Shoot',
     ignoredBy: { nodes: 'the pool is automatic' },
   },

@@ -1,5 +1,6 @@
 // What a forecast assumes about the future: how long an update takes, and that nodes, pods and
-// disruption budgets are healthy afterwards.
+// disruption budgets are healthy afterwards. A pod that its node waits for uses its whole timeout.
+// A node whose wait has no known end is reported as not updated.
 import {
   type Input,
   marks,

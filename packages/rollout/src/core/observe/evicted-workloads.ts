@@ -29,7 +29,10 @@ import type { Tracking } from './tracks.js';
 import type { WorkloadHealth } from './workload-health.js';
 import { templateHashSuffix } from './workload-names.js';
 
-/** These keep the stored progress well below the 256 KiB that annotations may take. */
+/**
+ * These keep the stored progress well below the 256 KiB that annotations may take. The facts, which
+ * are needed to recognize a scale-down, fit for about 300 workloads.
+ */
 const maximumEvictedWorkloads = 2000;
 const maximumFactCharacters = 20_000;
 /** At most this many workloads are read for one plan. */
