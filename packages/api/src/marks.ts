@@ -117,7 +117,9 @@ export const marks = {
   criticalComponentsTaint: 'node.gardener.cloud/critical-components-not-ready',
   /**
    * Node taint and MachineSet annotation, set by the controller. `PreferNoSchedule` steers pods
-   * away from outdated nodes. The annotation says that the set's nodes have the taint.
+   * away from outdated nodes. The annotation says that the set's nodes have the taint. The taint
+   * stays during a pause or a hold, and `roll` does not set it. Do not remove it in a Shoot, or
+   * Gardener's reconciliation fails.
    */
   preferNoSchedule: 'deployment.machine.sapcloud.io/prefer-no-schedule',
   /**
@@ -166,7 +168,9 @@ export const marks = {
   controlPlane: 'node-role.kubernetes.io/control-plane',
   /**
    * Node label, set by the controller. `true` takes the node out of load balancers, with
-   * `loadBalancerDelay`. The controller removes only a label that it set.
+   * `loadBalancerDelay`. The controller removes only a label that it set. A node that has the label
+   * already keeps its value, and is drained without the delay. Calico obeys only `true`, not
+   * kubeadm's empty value.
    */
   excludeFromLoadBalancers: 'node.kubernetes.io/exclude-from-external-load-balancers',
   // Beyond both vocabularies.
@@ -218,7 +222,7 @@ export const marks = {
   rejectedResults: 'inplace.gardener.cloud/rejected-results',
   /**
    * Node annotation, set by the controller. When and why a drain was canceled: an RFC 3339 time, a
-   * space and the reason.
+   * space and the reason. Remove it to try the drain again at once.
    */
   drainRefused: 'inplace.gardener.cloud/drain-refused',
   /**
@@ -245,7 +249,7 @@ export const marks = {
   drainNotBefore: 'inplace.gardener.cloud/drain-not-before',
   /**
    * Node annotation, set by the controller. Says that the controller took the node out of load
-   * balancers, and will put it back.
+   * balancers, and will put it back. Remove it to keep the node out after its update.
    */
   excludedByUs: 'inplace.gardener.cloud/excluded-from-load-balancers',
   /**
@@ -270,7 +274,9 @@ export const marks = {
   gardenletDrainStart: 'in-place-update.node-agent.gardener.cloud/drain-start-time',
   /**
    * Node taint, set by the controller. `NoSchedule` keeps new pods off the node while its jobs
-   * finish before the drain. The value names who set the taint.
+   * finish before the drain. The value names who set the taint. The taint can be set hours before a
+   * window opens or a soak ends. A DaemonSet that does not tolerate it cannot replace its pod
+   * meanwhile.
    */
   closed: 'inplace.gardener.cloud/closed',
   /**

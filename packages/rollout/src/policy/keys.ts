@@ -97,7 +97,7 @@ export const scheduleKeys = {
   },
   podHoldTimeout: {
     value: duration,
-    help: "The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. With `0s`, no pod is waited for. A Shoot's automatic pool never waits for a pod only because it has no controller, and respects the annotations of the cluster autoscaler and Karpenter only if this field is set.",
+    help: "The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. A node that waits for a job counts against `maxUnavailable`. The other nodes share one wait, or one per zone with `order: zone-by-zone`. With `0s`, no pod is waited for. A Shoot's automatic pool never waits for a pod only because it has no controller, and respects the annotations of the cluster autoscaler and Karpenter only if this field is set.",
     default: '1h',
     otherwise: 'no limit, but one hour for an annotated service that has a controller',
     ignoredBy: userChooses,
@@ -220,7 +220,7 @@ export const policyKeys = {
         matching('^[a-z0-9-]{1,63}/[^/\\s*]{1,253}$', 'a disruption budget as namespace/name'),
       ),
     ),
-    help: 'Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such PodDisruptionBudgets. `true` means all, except those that began to block during this rollout. If `onDrainTimeout` is set, this field only lets such drains begin.',
+    help: 'Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such PodDisruptionBudgets. `true` means all, except those that began to block during this rollout. Nothing is deleted while another pod would still block the drain, or if Kubernetes cannot compute the PodDisruptionBudget. If `onDrainTimeout` is set, this field only lets such drains begin.',
     default: false,
     isResolved: true,
   },
@@ -247,20 +247,20 @@ export const policyKeys = {
   },
   loadBalancerDelay: {
     value: duration,
-    help: 'How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no label and does not wait. `0s` sets no label.',
+    help: 'How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no label and does not wait. Neither does a node that is not `Ready` or whose drain is forced. The drain timeout starts after the delay. `0s` sets no label.',
     default: '0s',
     otherwise: 'no delay',
     agentLevel: 2,
   },
   drainTimeout: {
     value: duration,
-    help: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. A timeout on the node's Machine takes precedence.",
+    help: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. A timeout on the node's Machine takes precedence. `0s` does not turn the timeout off. For that, set `onDrainTimeout: wait`.",
     default: '2h',
     otherwise: 'not set, and a drain times out after two hours without progress',
   },
   onDrainTimeout: {
     value: enumValue('give-back', 'wait', 'force'),
-    help: 'What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them.',
+    help: 'What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them. Each gets its grace period, but no more than `drainTimeout`.',
     otherwise:
       'not set, and the node is uncordoned unless `drainDespiteImpossibleBudgets` or a limit on its Machine deletes its pods',
     agentLevel: 2,
@@ -294,7 +294,7 @@ export const policyKeys = {
   },
   maximumParallelEvictions: {
     value: count(),
-    help: 'Maximum number of evictions in progress on one node. A pod with attachable volumes counts until it is gone or stuck.',
+    help: 'Maximum number of evictions in progress on one node. A pod with attachable volumes counts until it is gone or stuck. Set 1 if your storage system moves one volume at a time.',
     default: 10,
     isResolved: true,
   },
