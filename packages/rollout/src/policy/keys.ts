@@ -66,13 +66,13 @@ export const scheduleKeys = {
   },
   canary: {
     value: count(0, 100),
-    help: 'Number of nodes that are updated before all others, to test the new version.',
+    help: 'Number of nodes that are updated before all others, to test the new version. Each new version gets its own canaries. If only control plane nodes were canaries, the first worker becomes one too.',
     otherwise: 'with a `soak` above zero 1, otherwise 0',
     ignoredBy: userChooses,
   },
   soak: {
     value: duration,
-    help: 'How long the updated canaries must stay healthy before other nodes are updated.',
+    help: 'How long the updated canaries must stay healthy before other nodes are updated. It starts again when a canary has been unhealthy or cordoned, or when a check fails or has no answer for five minutes. A changed value counts from the start of the soak, and also applies to later canaries of the rollout.',
     default: '0s',
     otherwise: 'one minute if `canary` is above zero, otherwise no soak',
     ignoredBy: userChooses,
@@ -104,7 +104,7 @@ export const scheduleKeys = {
   },
   compareWithBaseline: {
     value: flag,
-    help: 'Whether an updated node counts as unavailable while it is degraded. That means fewer devices or huge pages than before, a new taint or problem condition, or a static or DaemonSet pod that is not ready.',
+    help: 'Whether an updated node counts as unavailable while it is degraded. That means fewer devices or huge pages than before, a new taint or problem condition, or a static or DaemonSet pod that is not ready. CPU, memory and storage may shrink. Devices of DRA drivers count if the controller may read ResourceSlices.',
     default: true,
   },
   recoveryTimeout: {
@@ -121,7 +121,7 @@ export const scheduleKeys = {
         'a name such as nvidia.com/gpu, or a prefix such as example.com/*',
       ),
     ),
-    help: 'Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix.',
+    help: 'Resources, DRA drivers, keys of node or device taints, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix.',
     otherwise: 'none',
   },
   workloadNamespaces: {
@@ -133,7 +133,7 @@ export const scheduleKeys = {
         'a namespace such as shop, or a prefix such as prod-*',
       ),
     ),
-    help: 'The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and PodDisruptionBudgets, apply regardless.',
+    help: 'The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. Other workloads restart no soak, and `waitForPods` ignores them. The checks of the node itself, which include DaemonSet pods and static pods, and PodDisruptionBudgets, apply regardless.',
     otherwise: 'all namespaces',
     agentLevel: 2,
   },

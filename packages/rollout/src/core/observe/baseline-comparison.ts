@@ -1,5 +1,5 @@
-// Compares an updated node with its baseline. The manual has the same rules as a table: see
-// "Degraded nodes" in docs/control/health.md.
+// Compares an updated node with its baseline. A node that has lost something, or has a new problem,
+// is degraded. It is neither cordoned nor replaced for that.
 import type { Node, Pod, Taint } from '@gardener-inplace/api';
 import { namesProblem, reportsHealth } from '../../node/conditions.js';
 import { parseProblemConditions } from '../../node/taints.js';
@@ -89,6 +89,8 @@ function hasTurnedBad(
   problems: readonly string[],
 ): boolean {
   if (problems.includes(type)) return isTrue && wasTrue !== true;
+
+  // A condition such as `GPUHealthy` or `EtcdIsVoter` is good while it is true.
   if (reportsHealth(type)) return wasTrue === true && !isTrue;
 
   // A monitor may add a condition only when there is a problem. So a new condition counts if its
@@ -97,6 +99,7 @@ function hasTurnedBad(
   return isTrue && !wasTrue;
 }
 
+/** A taint that the node's pool asks for is expected, even if it is new. */
 function compareTaints(
   before: NodeBaseline,
   { node, settings }: RolloutNode,
@@ -128,6 +131,7 @@ function readPoolTaints({ metadata }: Node): unknown {
   }
 }
 
+/** Only the pods that exist are judged, so a DaemonSet pod that is gone does not count. */
 function compareDaemons(
   before: Baseline,
   pods: readonly Pod[],

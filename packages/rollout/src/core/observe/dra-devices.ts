@@ -1,6 +1,7 @@
 // Counts the devices that drivers of Dynamic Resource Allocation (DRA) publish for a node. Taints
 // matter, because a driver may leave a failed device in its ResourceSlice and only taint it:
 // https://github.com/kubernetes-sigs/dra-driver-nvidia-gpu/issues/904
+// Only the taints in a ResourceSlice count. DeviceTaintRules are not read.
 import { readAs } from '@gardener-inplace/node-state/internal';
 import { own } from '../../objects/helpers.js';
 import { factShapes } from '../../objects/shapes.js';

@@ -1,5 +1,13 @@
-// Decides which problems of pods are not the update's fault. docs/control/health.md has the rules
-// under "What counts as a failure".
+// Decides which problems of pods are not the update's fault. A problem is ignored if:
+//
+// - the pod or its workload had it before the update
+// - at least half of the workload's pods on old nodes have it too
+// - the workload has been healthy on the version for the proving time
+// - a DaemonSet has a new template whose image cannot be pulled
+// - a user has ruled the workload out, by its name or its namespace
+//
+// Only pods with the same template are compared, so a broken release of an application does not
+// count either. workload-regressions.ts decides whether a remaining problem points to the update.
 import type { Pod } from '@gardener-inplace/api';
 import { successTime } from '../../node/history.js';
 import { own } from '../../objects/helpers.js';

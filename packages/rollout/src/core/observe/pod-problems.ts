@@ -103,7 +103,7 @@ function failsReadiness(pod: Pod): boolean {
   return isReported && shouldBeReady(pod) && isUnreadyAndUnfinished(pod);
 }
 
-/** Says why a container does not run, unless it is merely starting. */
+/** Says why a container does not run, unless it is merely starting or has exited with 0. */
 function describeContainerError({ state = {} }: ContainerStatus): string | undefined {
   const { waiting, terminated } = state;
   if (waiting?.reason !== undefined && !usualWaits.includes(waiting.reason)) {

@@ -1,4 +1,5 @@
-// Decides whether a stop ends. docs/control/health.md has the same list for users.
+// Decides whether a stop ends: the workload runs on an updated node again, a user allows its
+// failure, or the stop lapses.
 import type { Pod } from '@gardener-inplace/api';
 import { minute, parseTime } from '../../objects/time.js';
 import { type FailedWorkload, workloadNamespace } from '../record/failed-workload.js';

@@ -6,7 +6,7 @@ import { enumShape, recent } from './shapes.js';
 
 /**
  * A workload that was healthy before, has failed on updated nodes, and has not run on one since.
- * docs/control/health.md describes the rules. Times are RFC 3339 unless a field says otherwise.
+ * Times are RFC 3339 unless a field says otherwise.
  *
  * An entry is in one of three states, and never has both `stands` and `lapsedAt`:
  *
