@@ -20,7 +20,7 @@ const sharedFields = {
       '^https?://[^\\s/?#@\\\\]{1,300}([/?]\\S{0,2000})?$',
       'an http or https address without user and password',
     ),
-    'The address to request. Variables such as `$(NODE_NAME)` are replaced. Default: the key `url` of the Secret.',
+    'The address to request. Variables such as `$(NODE_NAME)` are replaced. Redirects are not followed, and a response may have at most 1 MiB. A check fails if a cache has answered. Default: the key `url` of the Secret.',
   ),
   headers: {
     type: 'object',
@@ -34,15 +34,15 @@ const sharedFields = {
     minItems: 1,
     title: 'a program and its arguments as a list, such as [ceph, health]',
     description:
-      'Runs instead of a request, without a shell, and only under `kubectl inplace roll`.',
+      'Runs instead of a request, without a shell, and only under `kubectl inplace roll`. It gets the directory and environment of `roll`, and no standard input. Its process group is killed when it exits, times out or is interrupted, but survives a `kill -9` of `roll`.',
   },
   secret: described(
     matching('^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$', 'a Secret as namespace/name'),
-    "The Secret with the request's credentials.",
+    "The Secret with the request's credentials, which is read for every call. A token or password needs HTTPS, except on localhost. Without `ca.crt`, the server's certificate is verified against the authorities of Node.js and `NODE_EXTRA_CA_CERTS`.",
   ),
   secretDirectory: described(
     matching('^[^\\0]{1,1000}$', 'a path'),
-    'A directory with one file for each key of such a Secret.',
+    'A directory with one file for each key of such a Secret. Add the volume to the Deployment yourself.',
   ),
   timeout: described(
     duration,
@@ -54,12 +54,13 @@ export const hookList = actionList('Hook', {
   ...sharedFields,
   notification: described(
     flag,
-    'If true, the rollout does not wait for the hook. The hook is tried at least four times, and a failure is reported as an Event.',
+    'If true, the rollout does not wait for the hook. The hook is tried at least four times, and a failure is reported as an Event. Messages that still wait are lost if the controller crashes. One extra message, with the outcome `failed`, is sent when a failing workload needs manual action.',
   ),
   body: {
     type: 'object',
     title: 'an object such as { text: $(TEXT) }',
-    description: 'The JSON to send. Variables are replaced in its strings.',
+    description:
+      'The JSON to send. Variables are replaced in its strings. Below keys that chats display, such as `text` or `blocks`, mentions and links in their values are disabled.',
   },
 });
 
@@ -67,7 +68,7 @@ export const checkList = actionList('Check', {
   ...sharedFields,
   query: described(
     matching('^\\s{0,100}\\S[^]{0,4000}$', 'a PromQL query'),
-    'The check passes if the result is empty. `url` is then the address of Prometheus.',
+    'The check passes if the result is empty. `url` is then the address of Prometheus. A partial result fails the check, as does a warning other than a `PromQL info`.',
   ),
 });
 

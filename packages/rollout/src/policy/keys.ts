@@ -139,12 +139,12 @@ export const scheduleKeys = {
   },
   checks: {
     value: checkList,
-    help: 'Requests, Prometheus queries or commands that must pass before the update of a node, after it, or both. They are repeated, so they must not change anything.',
+    help: 'Requests, Prometheus queries or commands that must pass before the update of a node, after it, or both. They are repeated, so they must not change anything. A check runs again ten seconds after each answer. An error or a timeout fails it, and the other nodes wait behind a node whose check fails.',
     otherwise: 'none',
   },
   hooks: {
     value: hookList,
-    help: 'Requests or commands that run before and after the update of a node, even if it fails. They must be safe to repeat.',
+    help: 'Requests or commands that run before and after the update of a node, even if it fails. They must be safe to repeat. A failed hook is repeated after ten seconds, and the pause doubles up to five minutes. After the outcome `failed`, the hooks run again when the node recovers, is retried or is set aside.',
     otherwise: 'none',
   },
 } as const satisfies Record<string, KeyRow>;
