@@ -69,8 +69,9 @@ export const marks = {
    */
   forceDrain: 'force-drain',
   /**
-   * Machine or Node annotation, set by you or Gardener. `now`, `when-failed` and `auto-preserved`
-   * keep a machine for inspection. `false` forbids that.
+   * Machine or Node annotation, set by you or Gardener. `now` keeps a machine for inspection at
+   * once, and `when-failed` once it fails. The controller sets `auto-preserved`. `false` ends and
+   * forbids that. The Node's value wins.
    */
   preserve: 'node.machine.sapcloud.io/preserve',
   /**
@@ -314,7 +315,9 @@ export const marks = {
   /**
    * Node annotation, set by you or a repair tool. Makes the node's InPlacePool update it once. The
    * value is `true` or a reason, and starts with `pool=NAME` if several pools select the node. The
-   * agent removes it when the update has succeeded.
+   * agent removes it when the update has succeeded. An empty value, `false`, `no`, `off` and `0`
+   * request nothing. A value that is set or changed during an update brings another update, so a
+   * tool must limit its attempts.
    */
   updateRequest: 'inplace.gardener.cloud/update-request',
   /**
@@ -329,7 +332,8 @@ export const marks = {
   forceVersion: 'inplace.gardener.cloud/force-kubernetes-version',
   /**
    * Node annotation, set by the node agent. What keeps the agent from working. Removed when the
-   * problems are over.
+   * problems are over. A JSON list of up to ten entries with `code`, `place`, `detail`, `help` and
+   * `since`. If the agent cannot patch the Node, its problems appear only in its log.
    */
   agentProblems: 'inplace.gardener.cloud/agent-problems',
   /**

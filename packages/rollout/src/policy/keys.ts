@@ -97,7 +97,7 @@ export const scheduleKeys = {
   },
   podHoldTimeout: {
     value: duration,
-    help: "The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. A node that waits for a job counts against `maxUnavailable`. The other nodes share one wait, or one per zone with `order: zone-by-zone`. With `0s`, no pod is waited for. A Shoot's automatic pool never waits for a pod only because it has no controller, and respects the annotations of the cluster autoscaler and Karpenter only if this field is set.",
+    help: "The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. A node that waits for a job counts against `maxUnavailable`. Nodes that wait for services share one wait, or one per zone with `order: zone-by-zone`. With `0s`, no pod is waited for. A Shoot's automatic pool never waits for a pod only because it has no controller, and respects the annotations of the cluster autoscaler and Karpenter only if this field is set.",
     default: '1h',
     otherwise: 'no limit, but one hour for an annotated service that has a controller',
     ignoredBy: userChooses,
