@@ -156,7 +156,8 @@ agent:
   podLabels: {}
   # Annotations of the pods.
   podAnnotations: {}
-  # Environment variables of the installer. They do not reach the agent.
+  # Environment variables of the installer. They do not reach the agent. To give the agent a proxy,
+  # use a drop-in of its systemd unit.
   extraEnv: []
   # Further volumes of the pods.
   extraVolumes: []

@@ -1,4 +1,5 @@
 // Pulls container images with containerd's `ctr`, and copies files such as the kubelet out of them.
+// A pull uses the agent's proxy variables with containerd 1.7, and containerd's own with version 2.
 import { randomBytes } from 'node:crypto';
 import { readdir, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';

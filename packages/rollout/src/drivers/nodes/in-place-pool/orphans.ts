@@ -1,4 +1,6 @@
 // Cleans up the nodes of InPlacePools that were deleted. No plan of a pool covers them any more.
+// A user's hold stays. So does the annotation of a node that is unhealthy since its update, which a
+// new pool reads and `kubectl inplace release --failed` removes.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { requireTimestamp, selectsNode } from '@gardener-inplace/api/internal';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
