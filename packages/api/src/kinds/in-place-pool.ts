@@ -16,8 +16,10 @@ export interface InPlacePool extends KubernetesObject<
 > {
   /**
    * The nodes to update, and the commands that update them. Commands are a program and its
-   * arguments, run as root without a shell. Every node can read the spec, so it must hold no
-   * secrets.
+   * arguments, run as root without a shell. They get the environment of the node agent's systemd
+   * unit, and `TARGET`, `KUBERNETES_VERSION`, `NODE_NAME` and `POOL`. Write `"$TARGET"` in a
+   * script, and `$(TARGET)` in an ordinary argument. Node agents notice a change within 40 seconds.
+   * Every node can read the spec, so it must hold no secrets.
    */
   readonly spec: InPlacePoolSpec;
   /** Observed state. */
@@ -42,22 +44,27 @@ export interface InPlacePoolSpec {
   readonly target?: string;
   /**
    * The kubelet version after the update, such as `1.34.3`. Turns on version skew checks. Commands
-   * get it in `KUBERNETES_VERSION`.
+   * get it in `KUBERNETES_VERSION`. An update succeeds only once the Node shows this version. A
+   * node that joins with a later patch counts as up to date.
    */
   readonly kubernetesVersion?: string;
   /**
    * Command that checks whether the node is up to date. Exit code 0 means yes, 1 no, and any other
-   * an error. It must change nothing.
+   * an error. It must change nothing, and end within two minutes.
    */
   readonly upToDate: readonly string[];
   /**
    * Command that downloads what the update needs while the node is in service. It does not wait for
-   * the maintenance window, so it can run days before the drain. It must be safe to repeat.
+   * the maintenance window, so it can run days before the drain. It must be safe to repeat. If it
+   * fails, the node stays in service and the command is repeated. While it fails on the canary, or
+   * on three nodes, no further node runs it.
    */
   readonly prepare?: readonly string[];
   /**
    * Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is
-   * `Always` or `IfRequired`.
+   * `Always` or `IfRequired`. A retry runs it again, even if you have finished the update by hand.
+   * Afterward all file systems are synced, so a network mount that hangs can make it time out. It
+   * is not stopped if the node is uncordoned meanwhile.
    */
   readonly apply?: readonly string[];
   /**
@@ -73,7 +80,8 @@ export interface InPlacePoolSpec {
   readonly paused?: boolean;
   /**
    * Names of the pools that are updated first. This pool starts no update until those pools are
-   * complete.
+   * complete. A retry waits too, unless the failed node is a control plane node or blocks one of
+   * those pools.
    */
   readonly after?: readonly string[];
   /**
@@ -105,8 +113,9 @@ export interface InPlacePoolStatus {
    */
   readonly pendingKubernetesVersion?: string;
   /**
-   * `Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action.
-   * The others are for Helm and Flux.
+   * `Complete`: every node is up to date and has passed all checks, or is set aside. `Blocked`: the
+   * rollout needs manual action. In a script, wait for `Complete`, and alert on `Blocked`. The
+   * others follow kstatus, for Helm 4's `--wait` and Flux's health checks.
    */
   readonly conditions?: readonly InPlacePoolCondition[];
   /** The stored state of the rollout, in an internal format. Do not edit it. */
@@ -115,7 +124,12 @@ export interface InPlacePoolStatus {
 
 /** A condition of an InPlacePool. */
 export interface InPlacePoolCondition {
-  /** `Complete`, `Blocked`, `Ready`, `Reconciling` or `Stalled`. */
+  /**
+   * `Complete`, `Blocked`, `Ready`, `Reconciling` or `Stalled`. `Ready`: the pool has been complete
+   * since its `spec` last changed, and is not blocked, so it stays true during later reboots.
+   * `Reconciling`: the pool has not been complete since then, and is not blocked. `Stalled` equals
+   * `Blocked`.
+   */
   readonly type: string;
   /** Whether the condition is true. */
   readonly status: 'True' | 'False' | 'Unknown';
