@@ -2,6 +2,13 @@
 // gardenlet does the same (gardener#15030). A node is checked before its start, its ready mark and
 // its reboot. Setting a node aside does not bring its vote back, so that ends the wait for the node
 // only if it no longer exists.
+//
+// A drained node waits for its peers without a timeout, and then continues regardless of windows,
+// holds and pauses. A retry waits for them too, unless the retried node is down itself.
+//
+// Separate runs of `roll` or `runNodeRollout` count only the nodes that they already see as
+// unavailable, so each can start on a control plane node at the same moment. In a Shoot, nothing
+// checks a label `selected-for-update` that a user sets by hand.
 import { marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/internal';
 import { conductedSince } from '../../node/other-programs.js';
