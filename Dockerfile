@@ -7,6 +7,8 @@
 ARG SAVED_PLATFORM=$TARGETPLATFORM
 ARG TARGETPLATFORM
 
+# To pull the base images from a mirror, or to pin them by digest, set these with --build-arg.
+# BUILD_BASE is the image in which the programs are built, and BASE that of the finished image.
 ARG BUILD_BASE
 ARG BASE
 

@@ -57,7 +57,15 @@ export const packCommand = async (args) =>
 const installUsage = `node CLONE/scripts/install.mjs [--save-dev | --global] PACKAGE...
 
 Builds the packages and those they depend on, packs them into ./vendor, and installs them with the project's
-package manager: npm or pnpm. For Yarn and Bun, it prints the steps. --global uses npm.`;
+package manager: npm or pnpm. For Yarn and Bun, it prints the steps. --global uses npm.
+If the installation fails, your files are restored.
+
+The package manager is found from packageManager, devEngines, the lock file and the manager's other files, also in
+the root of a workspace. If they name two managers, the script stops.
+
+With pnpm 9 or later, vendor and one override for each package go into the root of the workspace. Keep the
+overrides, or pnpm asks the public registry. If they are in package.json, move them to pnpm-workspace.yaml before
+you upgrade to pnpm 11. If the project's pnpm is not on your PATH, it is fetched with npx.`;
 
 const isJson = (path) => {
   try {
