@@ -1,4 +1,6 @@
 // Builds the registry of each Kubernetes release, and finds the release that a version belongs to.
+// For 1.38, the features follow Kubernetes' library in 1.38.0. What the API server, the scheduler
+// and the kubelet do with that library follows 1.38.0-rc.0.
 import type { Feature } from '../feature.js';
 import {
   draExtraNodeAllocatableResources,
