@@ -12,6 +12,7 @@ export const previewCommands: CommandGroup = {
       summary: 'check manifests before they are created or updated',
       about: [
         'Checks field names and types, versions, pools, images, kubelet settings and rotations. Needs no cluster. Add --old to check an update. A Shoot needs its CloudProfile, in the same files or from --cloudprofile, unless the update changes nothing that a profile offers.',
+        "Gardener's defaults are filled in first. Incomplete versions get the values that Gardener would choose today, so pass the stored Shoot as --old if you have it. An existing pool keeps its image if the manifest leaves it out. Fields from Gardener 1.113 on are known. An unknown field passes only if the old Shoot has the same value.",
         'If the files also contain nodes and pods, an InPlacePool is checked against them.',
       ],
       flags: ['filename', 'recursive', 'old', 'namespace', ...ruleFlags],
@@ -26,6 +27,7 @@ export const previewCommands: CommandGroup = {
       summary: 'list the pods that a drain would disrupt or wait for',
       about: [
         'Finds pods without a controller, single replicas, running jobs, do-not-disturb annotations, blocking PodDisruptionBudgets, replacements that no node has room for, finalizers, long grace periods, local data, and pods that need a feature which no other node declares. During a rollout, only nodes that still need the update are checked. Changes nothing.',
+        "Without a name, it checks all in-place pools, or else all nodes. Each node is checked as if no other were drained, and admission webhooks are not called. In a Shoot's manual pool, it assumes that you select the nodes, unless roll has begun a rollout.",
       ],
       flags: [...poolFlags, 'kubernetes-version', 'fail-on'],
       example: 'kubectl inplace drain-check workers',
@@ -38,8 +40,9 @@ export const previewCommands: CommandGroup = {
       ignoresExtraArguments: true,
       summary: 'forecast a rollout: which nodes are updated when, and when it ends',
       about: [
-        'Assumes that every update succeeds, and that pods leave unless their PodDisruptionBudget allows no disruption. Changes nothing.',
-        'If you name a manual pool, the forecast shows how roll would update it. An InPlacePool is forecast with its own policy. Flags change single keys of that policy, and --policy replaces it.',
+        'Assumes that every update succeeds, and that pods leave unless their PodDisruptionBudget allows no disruption. Checks and hooks succeed, evicted pods are ready at once, and nodes that have failed or are down stay so. A node whose wait has no known end is listed as not updated. Changes nothing.',
+        'If you name a manual pool, the forecast shows how roll would update it, with the last policy that roll used. An InPlacePool is forecast with its own policy. Flags change single keys of that policy, and --policy replaces it.',
+        'Each pool is forecast separately, without the future updates of other pools on shared nodes. For a new kubernetesVersion, it names the pods that need a feature which the new kubelet does not declare.',
       ],
       flags: [...poolFlags, ...policyFlags, 'minutes-per-node'],
       example: 'kubectl inplace simulate -f objects.json --minutes-per-node 15',
@@ -67,7 +70,8 @@ export const shootCommands: CommandGroup = {
       positionals: '[SHOOT|PROFILE]',
       summary: 'show what a change of Shoots or a CloudProfile does to each pool',
       about: [
-        'With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read.',
+        'With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read. Labels, annotations other than operations, and settings of the control plane and add-ons are not compared.',
+        'A manifest is merged into the stored Shoot as by kubectl apply, also if --old is the output of kubectl get. An edited copy of that output is not merged, if it keeps its last-applied-configuration annotation.',
         'For a CloudProfile, the answer covers every Shoot that uses it: those of the garden, or those of the files and --shoots.',
         'For a pull request, pass the folders of its two branches. -o markdown prints a comment.',
       ],
@@ -91,6 +95,7 @@ export const shootCommands: CommandGroup = {
       summary: 'find the shortest allowed upgrade path between two sets of versions',
       about: [
         'Starts at the versions of a Shoot (-f), or at those in --from. If the files contain several Shoots, name one as the argument. Without -f, the argument names one of several CloudProfiles.',
+        'Each step is checked as by validate. If something else must change first, such as the image of another pool, the output names that field.',
       ],
       flags: ['filename', 'recursive', 'namespace', 'pool', 'cloudprofile', 'from', 'to', 'output'],
       flagHelp: {
@@ -109,7 +114,8 @@ export const shootCommands: CommandGroup = {
       positionals: '[SHOOT]',
       summary: "show which versions Gardener's maintenance will apply, and when",
       about: [
-        'Reads the Shoot and its CloudProfile from the garden, or from files or folders with -f and --cloudprofile.',
+        'Reads the Shoot and its CloudProfile from the garden, or from files or folders with -f and --cloudprofile. Assumes that neither changes.',
+        'Also lists the operations in the annotation maintenance.gardener.cloud/operation. If Gardener refuses one of them, it updates no version in that window either. That depends on the status, so pass the stored Shoot. With -o json or yaml, the operations go to stderr.',
       ],
       flags: ['filename', 'recursive', 'cloudprofile', 'output', ...gardenFlags],
       example: 'kubectl inplace next demo -n garden-dev',

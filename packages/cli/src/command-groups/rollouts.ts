@@ -15,7 +15,8 @@ export const followCommands: CommandGroup = {
       summary: 'show the progress of pools and what each node is waiting for',
       about: [
         'Start here. Without a pool, it shows all pools. With -o wide, the row of each node also has its versions and its reason in full. The target versions come from updated nodes. Until there is one, they come from the Secret of the node agents, if you may read it.',
-        'To work without a cluster, save its objects with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f. Add inplacepools to that list if you use them.',
+        'LIMIT is how many nodes may be unavailable at once. For an InPlacePool, -o wide adds the last report of each AGENT: up-to-date, outdated, error if it could not tell, or superseded if the pool has changed since. The sentences above the tables are for people, and their wording may change.',
+        'To work without a cluster, save its objects with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f. Add inplacepools to that list if you use them. The kubelets of the control plane nodes then stand in for the version of the API servers.',
       ],
       flags: [...poolFlags, 'watch', 'wait', 'timeout'],
       switches: ['wait'],
@@ -96,6 +97,7 @@ export const recoveryCommands: CommandGroup = {
       about: [
         'Drains the node again, then updates it to the current configuration of its pool. Fix the cause first; explain shows why the update failed. All nodes are checked first: if one cannot be retried, none is.',
         'Under runNodeRollout, it also takes over an update whose process is silent. Confirm that only if the process is gone.',
+        'On a control plane node of a self-hosted Shoot, it asks gardenlet for the drain and the update.',
       ],
       flags: [...clusterFlags, 'yes', 'dry-run'],
       example: 'kubectl inplace retry gpu-2 --yes',
@@ -110,7 +112,7 @@ export const recoveryCommands: CommandGroup = {
         'Use gone for a node that will not come back. Its Node may already be deleted. This ends when a new node of the same name joins the pool.',
         'Use repair for a node that stays down or failed for a while. This lasts until you run the command with --undo.',
         'Use accepted for a node that is in service, although it is degraded since its update. This ends with the next update of the node.',
-        'A rollout also stops if a workload fails on updated nodes. To continue anyway, pass the workload as NAMESPACE/NAME in place of the node, with --because accepted. The output of status has that command.',
+        'A rollout also stops if a workload fails on updated nodes. To continue anyway, pass the workload as NAMESPACE/NAME in place of the node, with --because accepted. The output of status has that command. To name a Machine, write Machine/NAME with a capital M.',
       ],
       flags: [...clusterFlags, 'because', 'reason', 'undo', 'pool', 'dry-run', 'exit-code'],
       flagHelp: {
@@ -137,7 +139,8 @@ export const steeringCommands: CommandGroup = {
       about: [
         "In a manual pool of a Shoot, no node is updated until it is selected. This command drains each node and then selects it. It starts no update while --max-unavailable nodes are unavailable for any reason. It needs access to the Shoot's cluster only.",
         'That cluster does not show whether a pool is manual, so check the Shoot first. Gardener updates an automatic pool regardless of roll.',
-        'After Ctrl-C, drains are canceled and their nodes uncordoned, and running updates finish. Run the command again to continue with the same policy.',
+        'After Ctrl-C, drains are canceled and their nodes uncordoned, and running updates finish. Run the command again to continue with the same policy. A flag changes one setting of that policy, and --policy replaces it. A new rollout does not reuse it.',
+        'If requests to the API server fail, roll retries for ten minutes, or for two at its start. In that time, you can renew an expired kubeconfig. A wrong address or login at the start fails at once, unless you pass --follow.',
         'An InPlacePool needs no roll, because its controller selects the nodes.',
       ],
       flags: [
@@ -156,7 +159,7 @@ export const steeringCommands: CommandGroup = {
       },
       example: 'kubectl inplace roll gpu --max-unavailable 2 --order zone-by-zone --dry-run=client',
       exitCodes: {
-        1: 'the rollout stopped and needs manual action',
+        1: 'there was an error, or the rollout stopped and needs manual action',
         3: 'only nodes that are held or set aside are left',
       },
       load: () => import('../commands/roll.js'),
@@ -166,7 +169,7 @@ export const steeringCommands: CommandGroup = {
       positionals: 'NODE…',
       summary: 'start the update of nodes in a manual pool',
       about: [
-        'In a manual pool, a node that needs an update waits until you select it. Without Gardener, selected nodes take turns, by default one at a time. In a Shoot, they are all drained and updated at the same time; to update a few at a time, use roll. Nodes that are already selected stay unchanged.',
+        'In a manual pool, a node that needs an update waits until you select it. Without Gardener, selected nodes take turns, by default one at a time. In a Shoot, they are all drained and updated at the same time; to update a few at a time, use roll. Windows and canaries do not apply. Nodes that are already selected stay unchanged.',
       ],
       flags: [...clusterFlags, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
       flagHelp: { all: 'select every node that waits for an update in a manual pool' },
@@ -180,6 +183,7 @@ export const steeringCommands: CommandGroup = {
       summary: 'have an InPlacePool update nodes that are up to date',
       about: [
         "The pool treats the node as outdated, once: it drains the node, runs its commands, and reboots it unless the pool has reboot: Never. The pool's maxUnavailable, window, checks and hooks apply, and status shows what the request waits for.",
+        'A request waits while the pool is paused. It also waits while the node is cordoned, not Ready, a canary that is still needed, or unhealthy since its last update. In a manual pool, select the node too. The node does not become a canary, and a stopped rollout stays stopped.',
       ],
       flags: [...clusterFlags, 'pool', 'reason', 'undo', 'yes', 'dry-run', 'exit-code'],
       flagHelp: {

@@ -12,7 +12,7 @@ export const installCommands: CommandGroup = {
       summary: 'print the objects that install a component',
       about: [
         'Pipe the output to kubectl apply.',
-        'The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools. It runs as a systemd unit, so only its roles are printed. The component "conductor" runs "kubectl inplace roll" as a Deployment. It needs --image, -n and --pools, and takes a policy.',
+        'The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools. It runs as a systemd unit, so only its roles are printed. The component "conductor" runs "kubectl inplace roll" as a Deployment. It needs --image, -n and --pools, and takes a policy. Its pod has 512Mi by default, and may run on the pool that it updates.',
         'For a cluster without Gardener, add --in-place-pools. The controller then comes with the CRD, and the webhook can make its own certificate. The agent comes with a DaemonSet that installs it, which needs --image and -n.',
       ],
       flags: [
@@ -111,6 +111,11 @@ export const otherCommands: CommandGroup = {
       positionals: '[COMMAND]',
       ignoresExtraArguments: true,
       summary: 'show help for a command',
+      about: [
+        'Flags work as in kubectl, before or after the command. A command that needs no cluster ignores connection flags before its name, so a shell alias may contain them. --dry-run alone means --dry-run=client.',
+        'You can write names as kubectl prints them, such as node/NAME or inplacepool/NAME. machine/NAME means the node of that Machine, and machinedeployment/NAME or machineset/NAME means the whole pool. A plain name that fits both a pool and a node means the pool. NAMESPACE/POOL sets the namespace for all arguments, except in roll and set-aside.',
+        'A flag that reads objects takes files, folders, or - for stdin, separated by commas. Files contain JSON or YAML, with any number of documents and Lists. If an object is in two files, the first copy counts, but validate checks both. Render Helm charts and kustomizations first. YAML is read as by kubectl, so yes and no are booleans, but a repeated key is an error.',
+      ],
       flags: ['markdown'],
       example: 'kubectl inplace help select',
       load: () => import('../commands/help.js'),

@@ -56,7 +56,7 @@ export const flags = {
   policy: {
     type: 'string',
     value: 'FILE',
-    about: 'rollout policy, or a controller configuration that contains one',
+    about: 'rollout policy, or a controller configuration that contains one; flags override it',
   },
   'max-unavailable': {
     type: 'string',
@@ -157,7 +157,7 @@ export const flags = {
   to: {
     type: 'string',
     value: 'KUBERNETES,IMAGE:VERSION',
-    about: 'target versions; if one is left out, it stays',
+    about: 'target versions; one that is left out changes only if it must',
   },
   'fail-on': {
     type: 'string',
