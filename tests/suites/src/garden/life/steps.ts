@@ -146,7 +146,7 @@ const refuse = (version: string) => async (stage: Stage) => {
 };
 
 /**
- * As docs/gardener/recover.md says. A failed node may take the fix by itself before the command
+ * As docs/gardener/shoots.md says. A failed node may take the fix by itself before the command
  * runs.
  */
 async function* retryFailedNodes(stage: Stage): AsyncIterable<Check> {
