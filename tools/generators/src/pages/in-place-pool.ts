@@ -32,7 +32,7 @@ export function inPlacePool(): Generated {
     fieldTable(ofSpec, ({ path }) => (path === 'policy' ? 'See [Policy fields](policy.md).' : '')),
     ['## Status'],
     prose(
-      'The controller writes these fields under `status`. [States of a pool](states.md#conditions) explains each condition.',
+      'The controller writes these fields under `status`. See also [States of a pool](plugin.md#states-of-a-pool).',
     ),
     fieldTable(ofStatus),
   );

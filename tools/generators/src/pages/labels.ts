@@ -58,7 +58,7 @@ const chapters: readonly {
 
 const introduction = `The controller and the node agent coordinate an update through labels, annotations, taints and conditions. This page
   says what each of them means and who sets it, starting with those that you set yourself. The conditions of an InPlacePool are under
-  [States of a pool](states.md#conditions).
+  [its status](inplacepool.md#status).
 
   "The controller" stands for the program that runs the rollout. Depending on the
   [kind of pool](../how-it-works.md#kinds-of-pool), that is this project's controller, machine-controller-manager,
