@@ -39,7 +39,10 @@ const timeoutSchema = (name: keyof Timeouts, meaning: string): ConfigSchema =>
   duration(`${meaning} Default: ${durationText(defaultTimeouts[name])}.`);
 
 const timeouts: Readonly<Record<keyof Timeouts, ConfigSchema>> = {
-  osCommand: timeoutSchema('osCommand', 'Limit for one run of the OS update command.'),
+  osCommand: timeoutSchema(
+    'osCommand',
+    'Limit for one run of the OS update command. It then gets SIGTERM, and SIGKILL ten seconds later.',
+  ),
   osRetryPause: timeoutSchema(
     'osRetryPause',
     'Pause before the command is retried after a network problem.',
@@ -53,7 +56,10 @@ const timeouts: Readonly<Record<keyof Timeouts, ConfigSchema>> = {
     'kubeletHealth',
     'How long to wait for a healthy kubelet after a restart or reboot.',
   ),
-  step: timeoutSchema('step', 'How long any other step may keep failing before the update fails.'),
+  step: timeoutSchema(
+    'step',
+    "How long any other step may keep failing before the update fails. In a CA rotation, the kubelet's certificate must be signed within this time.",
+  ),
   poll: timeoutSchema('poll', 'Interval between checks while the agent waits for something.'),
   resync: timeoutSchema('resync', 'Interval between reconciliations when nothing changes.'),
 };
@@ -63,20 +69,20 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     "Name of this machine's Node. Default: the Node whose label kubernetes.io/hostname is the host name.",
   ),
   kubeconfig: string(
-    "Path of the agent's kubeconfig on the node. Set either this or `server`. With `inPlacePools`, /etc/kubernetes/kubelet.conf also finds the kubelet's file on k3s, RKE2, k0s and EKS.",
+    "Path of the agent's kubeconfig on the node. Set either this or `server`. On a Shoot's node, no other key is required. The agent notices a replaced file without a restart. With `inPlacePools`, /etc/kubernetes/kubelet.conf also finds the kubelet's file on k3s, RKE2, k0s and EKS, and credentials other than the kubelet's need `get` on the node's Lease in `kube-node-lease`.",
   ),
   server: serverUrl('URL of an API server that needs no credentials.'),
   inPlacePools: boolean(
     'Follow InPlacePools instead of an OperatingSystemConfig. Their commands run as root. Default: false.',
   ),
   secretName: configTypes.name(
-    "Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one.",
+    "Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one. Default: that in Gardener's config file.",
   ),
   apiServer: string(
-    'URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.',
+    "URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig, or on a new machine that in Gardener's config file.",
   ),
   clusterCA: string(
-    `Path of the cluster's CA bundle on the node. Default: ${defaultSettings.clusterCA}.`,
+    `Path of the cluster's CA bundle on the node. It can be replaced without a restart. Default: that in Gardener's config file, or else ${defaultSettings.clusterCA}.`,
   ),
   ownUnit: string(
     `The agent's own systemd unit. When it changes, the agent exits to be restarted. Default: ${defaultSettings.ownUnit}.`,
@@ -101,7 +107,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
       'The only field of /etc/os-release that gives the OS version. Default: PRETTY_NAME and VERSION_ID.',
   },
   osStageCommand: commandSchema(
-    'Downloads an OS version before the drain. The agent adds the version as the last argument. The command must not change what the next boot runs. Default: none.',
+    'Downloads an OS version before the drain. The agent adds the version as the last argument. The command must not change what the next boot runs. `commandPrefix` and `timeouts.osCommand` apply to it. Default: none.',
   ),
   commandPrefix: commandSchema(
     "A command that wraps the OS update command, or the commands of an InPlacePool. `[systemd-run, --scope, --quiet]` lets the update outlive the agent's unit, and is left out for `upToDate`.",
@@ -109,7 +115,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   tokens: {
     type: 'array',
     description:
-      "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. Default: none.",
+      "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. These are refreshed every hour, and Gardener's every `syncPeriod`, which is 12 hours. Default: none.",
     // A user may paste the tokens themselves here, so errors must not quote the value.
     writeOnly: true,
     // Further keys have always been ignored here, and refusing them would stop an agent after its
@@ -127,7 +133,9 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   },
   timeouts: object('Time limits, each from 1ms to 596h. A plain number means seconds.', timeouts),
   health: object('Health checks and heartbeats of the agent.', {
-    heartbeat: boolean('Renew the Lease gardener-node-agent-NODE in kube-system. Default: true.'),
+    heartbeat: boolean(
+      'Renew the Lease gardener-node-agent-NODE in kube-system every 10 seconds. Default: true.',
+    ),
     units: boolean('Report the Node condition SystemdUnitsReady. Default: true.'),
     supervision: boolean(
       'Restart an unhealthy kubelet or containerd, and services on request. Default: true.',
