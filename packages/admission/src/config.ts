@@ -59,7 +59,7 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
     type: 'object',
     additionalProperties: boolean('Whether the gate is on.'),
     description:
-      'Feature gates of Kubernetes and Gardener, by name. New in-place pools need `InPlaceNodeUpdates: true`.',
+      'Feature gates of Kubernetes and Gardener, by name. New in-place pools need `InPlaceNodeUpdates: true`, which `kubectl inplace manifests` sets unless you turn it off. `declared-features` needs `NodeDeclaredFeatures` in Kubernetes 1.35, and checks ResourceSlices only with `DRANodeAllocatableResources`.',
   },
   kubeconfig: string("Path of a kubeconfig. Default: as kubectl, then the pod's service account."),
   server: configTypes.serverUrl(
@@ -70,7 +70,7 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
     'Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081. The chart sets 9782.',
   ),
   certificateFile: string(
-    'Path of the serving certificate in PEM. Default: plain HTTP on loopback.',
+    'Path of the serving certificate in PEM. A new one is loaded within 10 seconds, unless it is broken. Default: plain HTTP on loopback.',
   ),
   keyFile: string("Path of the certificate's key in PEM. Required with `certificateFile`."),
   selfSigned: boolean(
@@ -80,11 +80,13 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
     enum: ['gep', 'shipped'],
     description: 'Spelling of field names in messages. Default: shipped.',
   },
-  strict: boolean('Also refuse risky changes that Gardener accepts. Default: false.'),
+  strict: boolean(
+    "Also refuse risky changes that Gardener accepts. Gardener's own maintenance is exempt. Default: false.",
+  ),
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
   inPlacePools: boolean('Check InPlacePools, and nothing else. Default: false.'),
   controllerNamespace: string(
-    "With `inPlacePools`: the controller's namespace, which must hold the Secrets of a pool. Default: only the controller checks that.",
+    "With `inPlacePools`: the controller's namespace, which must hold the Secrets of a pool. The chart and `kubectl inplace manifests` assume the webhook's own. Default: only the controller checks that.",
   ),
   questions: {
     type: 'array',
@@ -92,7 +94,7 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
     minItems: 1,
     items: { enum: allQuestions },
     description:
-      'What to check. The program starts only if it can check all of these. Default: whatever the cluster allows.',
+      'What to check. Each check is served at `/validate/NAME`. The webhook accepts unknown fields and values, except an unknown update strategy, and invalid settings that the stored Shoot already has. The program starts only if it can check all of these. Default: whatever the cluster allows.',
   },
 };
 

@@ -1,4 +1,4 @@
-# Runs a real kube-scheduler with the scheduler.yaml of docs/gardener/webhook.md against the
+# Runs a real kube-scheduler with the scheduler.yaml of examples/seed-webhook against the
 # webhook, over TLS.
 source "$REPO/tools/docs/setup/programs.sh"
 service=gardener-inplace-admission.gardener-inplace.svc

@@ -1,0 +1,2 @@
+kubernetesVersion: 1.37.2
+questions: [machinedeployments]
