@@ -42,6 +42,9 @@ type NotData =
  * string, optional members may be `undefined`, and objects may be class instances. Every `T` is an
  * `Input<T>`.
  *
+ * The libraries' own types have strings as times. With client-node, therefore write
+ * `makeInformer<Shoot & KubernetesObject>`, not `makeInformer<Shoot>`.
+ *
  * ```ts
  * const nodes: readonly Input<Node>[] = (await coreV1Api.listNode()).items;
  * ```
