@@ -39,6 +39,10 @@ interface TypedUpdate extends ShootUpdate {
 /**
  * A rule of your own, for the option `rules`. It needs only an `id`, a `sentence` and a `check`.
  *
+ * A `{name}` in the sentence stands for that parameter of a violation. Each pool that `check`
+ * receives has its fields from the Shoot, and computed ones such as `isInPlace` and `version`.
+ * Parts of the spec that do not affect updates, such as `networking`, have the type `unknown`.
+ *
  * @example
  * const rule: ShootRule = {
  *   id: 'OURS-01',

@@ -85,6 +85,9 @@ function errorsOfVerdict(
  * Validates the Kubernetes and machine image versions of a CloudProfile, and nothing else in it.
  * Pass `old` for an update.
  *
+ * Gardener's feature gates for version life cycles and capabilities are assumed to be on. Expired
+ * versions in a new profile are checked too, although Gardener's API server drops them unchecked.
+ *
  * @throws TypeError without `now`, for an update or if the answer depends on the date.
  */
 export function validateCloudProfile(

@@ -39,6 +39,8 @@ export interface ShootJudgement {
  * defaults, rules, CloudProfile. `reviewShoot` in `@gardener-inplace/worker-pool` adds the effect
  * on each pool. A change that needs the Shoot's profile is refused without it.
  *
+ * Only Gardener checks seeds, networking and DNS. ShootTemplates are not supported.
+ *
  * ```ts
  * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
  * ```

@@ -115,6 +115,9 @@ const nodeCredentials = ['certificateAuthorities', 'serviceAccountKey'];
  * missing, unreadable or older than the spec gives the state `unknown`. Accepts any value and never
  * throws. For single nodes, see `explainNodePool` in `@gardener-inplace/rollout`.
  *
+ * An operation with Gardener's `skip-readiness` annotation succeeds without waiting for the nodes.
+ * The state is then `done`, until the condition `EveryNodeReady` shows outdated nodes.
+ *
  * ```ts
  * const { state, percent, pools } = updateProgress(shoot);
  * // 'updating', 40, [{ name: 'workers', state: 'updating', … }]

@@ -39,7 +39,8 @@ import { findWaypoints } from './path-waypoints.js';
  * listed in `expired`. If no path is allowed, returns the one that comes closest, with the reasons.
  * With a profile that the Shoot does not name, no path is possible, and there are no steps.
  *
- * If no path exists, the search time is quadratic in the number of versions.
+ * The plan assumes that nothing else changes between the steps. If no path exists, the search time
+ * is quadratic in the number of versions.
  *
  * ```ts
  * const path = planUpdatePath({

@@ -12,11 +12,16 @@ import type { Rule } from '../rule.js';
 export interface ShootRequest {
   /** The Shoot to store, as a manifest or as a server would receive it. */
   readonly shoot: unknown;
-  /** The stored Shoot, or the manifest it was made from. */
+  /**
+   * The stored Shoot, or the manifest it was made from. If a manifest leaves an image to the
+   * server, the change is checked from the version that the server would choose today, and
+   * `warnings` names it. Only the stored Shoot says what a pool really runs.
+   */
   readonly old?: unknown;
   /**
    * The profile that the Shoot names: a CloudProfile, or a NamespacedCloudProfile as the server
    * stores it. Only scaling, metadata and other changes that choose nothing from it need none.
+   * Without one, only Gardener checks the profile's limit on nodes.
    */
   readonly cloudProfile?: unknown;
   /**
@@ -53,7 +58,8 @@ export interface JudgeShootOptions<
   readonly allowMissingProfile?: boolean;
   /**
    * Your own rules, which run after the built-in ones. For a new Shoot, `old.spec` and every
-   * `before` are undefined. Default: none.
+   * `before` are undefined. Options with such rules have the type `JudgeShootOptions<ShootRule>`.
+   * Default: none.
    */
   readonly rules?: readonly Custom[];
 }

@@ -4,8 +4,13 @@
  */
 export interface ImpactNote {
   /**
-   * `unknown`: the effect was not checked. `other`: it is known, and needs no warning. The list may
-   * grow.
+   * The list may grow.
+   *
+   * - `neverFinishes`: gardener-node-agent never finishes this update.
+   * - `deletesMachines`: the in-place update replaces machines, because the pool has `maxSurge`.
+   * - `evictsPods`: the pool gets a `NoExecute` taint.
+   * - `unknown`: the effect was not checked.
+   * - `other`: the effect is known, and needs no warning.
    */
   readonly code: 'neverFinishes' | 'deletesMachines' | 'evictsPods' | 'unknown' | 'other';
   /** Path of the field or annotation in the Shoot. */
