@@ -48,6 +48,9 @@ export function misspeltGates(featureGates: unknown): readonly string[] {
  * If an update writes an init container's `100m` as `0.1`, the API server's admission plugin sees a
  * change. A webhook receives `100m` for both values, so it sees no change.
  *
+ * As in Kubernetes, a pod update is checked only if it changes `metadata.generation`. Set that
+ * field in the pods of your tests.
+ *
  * @throws TypeError if an option is missing, the version is invalid, or an option or a gate is
  *   misspelt.
  * @source KEP-5328

@@ -36,7 +36,11 @@ export interface VerdictStatus {
   readonly details?: object;
 }
 
-/** An AdmissionReview request or response. */
+/**
+ * An AdmissionReview request or response.
+ *
+ * @example app.post<{ Body: AdmissionReview }>(path, ({ body }) => answerReview(body, handler));
+ */
 export interface AdmissionReview {
   readonly apiVersion: 'admission.k8s.io/v1';
   readonly kind: 'AdmissionReview';

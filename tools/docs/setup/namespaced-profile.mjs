@@ -1,8 +1,10 @@
-// Checks that the guide's webhook tells a NamespacedCloudProfile from a CloudProfile of the same
-// name.
+// Checks that the guide's webhook answers over HTTPS, and tells a NamespacedCloudProfile from a
+// CloudProfile of the same name.
 import assert from 'node:assert/strict';
-import { post } from './review.mjs';
+import { post, sendReview } from './review.mjs';
 import { app, profiles } from './webhook.mjs';
+
+assert.equal(await sendReview(app.listeningOrigin), 'false spec.kubernetes.version');
 
 const review = JSON.parse(post.body);
 const shoot = review.request.oldObject;
