@@ -60,7 +60,10 @@ export interface Preflight {
   readonly stranded: readonly StrandedPod[];
   /** Nodes in an order in which no update strands a pod. */
   readonly order: readonly string[];
-  /** Nodes that are left over, because updating them would strand pods. */
+  /**
+   * Nodes that are left over, because updating them would strand pods. The search for an order is
+   * limited, so these include the nodes that it could not fit in.
+   */
   readonly blocked: readonly BlockedNode[];
   /** Pods whose requirements could not be inferred. */
   readonly unreadable: readonly (PodReference & { readonly detail: string })[];
@@ -72,7 +75,9 @@ export interface Preflight {
  * that.
  *
  * A pod can move to the nodes that its node selector, required node affinity and tolerations allow.
- * Free capacity and the rules between pods are not considered.
+ * Startup taints and the cordon of a running update do not count, because they end. A pod that has
+ * node-allocatable resources is assumed to need them again. Free capacity and the rules between
+ * pods are not considered; `checkDrain` of `@gardener-inplace/rollout` checks those.
  *
  * ```ts
  * const { refused, order, blocked } = preflight({

@@ -13,6 +13,9 @@ const defaultsByRelease = byRelease<Gates>({}, (minor) =>
  * A release's defaults for the kubelet gates of declared features. Gates that are not listed are
  * off.
  *
+ * In 1.38, `DRANodeAllocatableResources` and `PodCertificateMLDSA` are on only in a component that
+ * runs with `--min-compatibility-version=1.38`. For such a component, list both in `featureGates`.
+ *
  * ```ts
  * defaultGates('1.36')['RestartAllContainersOnContainerExits']; // true
  * ```

@@ -21,6 +21,8 @@ export const preFilterStateKey = 'PreFilterNodeDeclaredFeatures';
  * `InPlacePodVerticalScalingSchedulerPreemption`. From 1.38 on, kube-scheduler does not call it for
  * such a pod.
  *
+ * Node-allocatable resources are ignored: the dynamic resources plugin decides which pods get them.
+ *
  * ```ts
  * preFilter(pod, { version: '1.36.2' });
  * // { status: 'Success', required: ['RestartAllContainersOnContainerExits'] }
