@@ -21,7 +21,7 @@ updates:
       development:
         dependency-type: development
         update-types: [minor, patch]
-    # docs/maintainers/dependencies.md says why these stay behind.
+    # tools/floors/dependencies.md says why these stay behind.
     ignore:
       - dependency-name: '@changesets/cli'
         update-types: [version-update:semver-major]
@@ -60,7 +60,8 @@ updates:
     directory: /
     schedule:
       interval: weekly
-    # A new major of Node is a decision; see docs/maintainers/upkeep.md.
+    # The base is pinned to a version of Node, not to a digest, so a build takes Debian's fixes.
+    # A new major of Node is a decision; see tools/agent-binary/src/node-release.ts.
     ignore:
       - dependency-name: '*'
         update-types: [version-update:semver-major]

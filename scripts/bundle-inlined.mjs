@@ -2,6 +2,8 @@
 // It reads only sources, so the order of builds does not matter. The code ships once, as CommonJS:
 // Node loads that faster, and jest needs no flag for it. Each ES module is a few lines in front of
 // it. Names and lines stay, for stack traces.
+//
+// List what the plugin uses under `devDependencies`, and our packages also in its tsconfig.json.
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { build } from 'rolldown';

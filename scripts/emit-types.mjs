@@ -1,6 +1,8 @@
 // `node emit-types.mjs PACKAGE...` copies the declarations that a package's entries can reach from
 // .tsbuild/src into dist/types, with those of the packages that it inlines. They ship once, as
 // .d.cts, which both module systems can import; the .d.ts of an entry re-exports them.
+//
+// A package ships no `src` and no source maps: its ESM bundle is the one readable copy of the code.
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { reachableDeclarations } from './packages/declarations.mjs';

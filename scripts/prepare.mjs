@@ -1,6 +1,10 @@
 // Builds `gardener-inplace` and `kubectl-inplace` when npm installs this repository from a git URL.
 // npm runs this script twice in its clone, and package managers also run it in a developer's
 // checkout, where it does nothing.
+//
+// For this, the root package.json repeats the packages' third-party dependencies. It works only
+// with npm, and not with --global. npm 12 warns that it has blocked this script, but the programs
+// are already built by then. Every later install in that project needs --allow-git=root too.
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { assemblePrograms, isAssembled } from './packages/root-package.mjs';
 import { bundle } from './stages/bundle.mjs';

@@ -1,6 +1,8 @@
 // A bundler keeps a top-level constant that is computed, such as `const shape = object({…})`, even
 // if nothing uses it, because the call might have an effect. In a pure package none has. So each is
 // marked, and an import brings only what it uses.
+//
+// Computing a top-level constant of a pure package must therefore change nothing else.
 /** @import { ESTree } from 'rolldown/utils' */
 import { parseAst } from 'rolldown/parseAst';
 

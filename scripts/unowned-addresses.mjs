@@ -1,5 +1,13 @@
 // The project has no address yet: its names on npm, on GitHub and in image registries are free for
-// anybody to take. docs/maintainers/releasing.md says what to change here once they are ours.
+// anybody to take.
+//
+// For the first release:
+// 1. Change what `git grep -E 'install.mjs|on npm'` finds to `npm install`, but keep the steps for
+//    a clone in docs/start/install.md. Correct the README's limits, and the image and the chart in
+//    the manual.
+// 2. Delete this file, its test, and what `git grep unowned-addresses` then finds.
+// 3. Extend tools/docs/src/npm.ts so that it hands our names to scripts/install.mjs. Pages are then
+//    still checked against the checkout.
 
 const projectName = 'gardener-inplace';
 

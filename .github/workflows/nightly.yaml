@@ -38,7 +38,7 @@ jobs:
       suite: ${{ matrix.suite }}
 
   # Fails if there is a newer Node than the one in the agent's executable. See
-  # docs/maintainers/upkeep.md.
+  # docs/maintainers/releasing.md.
   agent-node:
     runs-on: ubuntu-24.04
     timeout-minutes: 15

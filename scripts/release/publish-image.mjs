@@ -1,5 +1,8 @@
 // Publishes the image and then the chart, with buildah and Helm. Log in to the registry first. See
 // docs/maintainers/releasing.md.
+//
+// The published chart names the image by its digest, so it installs without values. Its alerts link
+// to the runbooks of the released commit. A version counts as published once its chart exists.
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,12 @@
 // `node scripts/release/publish.mjs [--dry-run] [--provenance]`: publishes the versions that npm
 // does not have yet, and tags each. pnpm packs, which replaces `workspace:` ranges. npm publishes:
 // `changeset publish` would call pnpm, and pass on no --provenance.
+//
+// Each manifest gains `repository`, `homepage` and `bugs`, and the README's links become URLs. If
+// only pushing the tags fails, create them by hand, as `@gardener-inplace/NAME@VERSION`.
+//
+// The workflow holds no npm token: npm exchanges its ID token for the right to publish. That needs
+// npm 11.5.1, Node 22.14 and a runner hosted by GitHub. Provenance needs a public repository.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,14 @@
 // What the recorders share: the packages of a built release, and the files of test/stored.
+//
+// To record the stored data of a release, you need a built checkout of it:
+// 1. Add the release's hash of eight digits to `scenarios.ts`. The folders get that name.
+// 2. Run test/stored/record.ts of cli, controller and node-update there, as its comment says.
+// 3. Run `node scripts/release/record-pools.mjs CHECKOUT`, and record-updates.mjs likewise.
+// 4. Add the hash to `releases` and `courses` in the tests, which ignore any other folder.
+// 5. Write it into e2e/chart/charts.ts and e2e/manifests/restarts.ts of tests/suites/src, and
+//    record the manifests that the latter reads.
+// 6. Delete the previous release's recordings, except one that is the only test of a stored form.
+//    Name its folder after that form.
 import { execFileSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';

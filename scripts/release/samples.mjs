@@ -1,5 +1,8 @@
 // `npm run check -- samples`: takes the latest release from git, and hands it to the manual's
 // runner.
+//
+// An example with a package.json needs a page in tools/docs/setup/examples that runs it. A sample
+// that a changeset excuses must really fail, or the check fails too.
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

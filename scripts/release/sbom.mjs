@@ -1,5 +1,7 @@
 // The image's software bill of materials, in CycloneDX. It comes from the lock file, because no
 // scanner can see what a bundle contains.
+//
+// It lists the base image, but not Debian's packages inside that base.
 import { execute } from '../packages/execute.mjs';
 import { findPnpm, published, withDependencies } from '../packages/pack.mjs';
 import { root } from '../stages/root.mjs';

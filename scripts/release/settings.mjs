@@ -1,5 +1,9 @@
 // Where a release goes. No file names the project's addresses: they are two variables, and this is
 // the one place that reads them.
+//
+// GitHub sets GITHUB_REPOSITORY. The workflow takes RELEASE_REGISTRY from the repository's variable
+// of that name. For a registry other than GitHub's, also give the environment `registry` the
+// variable REGISTRY_USERNAME and the secret REGISTRY_PASSWORD.
 
 /**
  * @typedef {object} Settings

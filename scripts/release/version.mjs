@@ -1,5 +1,7 @@
 // `npm run release:version`: turns the changesets into versions and changelogs, and gives the chart
 // the version of the programs.
+//
+// The plugin inlines our other packages, so it gets a patch whenever one of them is released.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { inlinedIn } from '../packages/inlined.mjs';
 import { findPnpm, published } from '../packages/pack.mjs';

@@ -7,8 +7,9 @@ import { promisify } from 'node:util';
 export const run = promisify(execFile);
 
 /**
- * The Node inside the executable. `npm run upkeep -- agent-node` reports a newer one; see
- * docs/maintainers/upkeep.md.
+ * The Node inside the executable. Dependabot does not see it, so `npm run upkeep -- agent-node`
+ * raises it. To move to another major, edit the version and the checksums by hand, and with them
+ * the Dockerfile and the workflows.
  */
 export const nodeVersion = '24.24.0';
 

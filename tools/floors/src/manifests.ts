@@ -8,7 +8,7 @@ interface Manifest {
 
 /** Its bundle contains what it imports. */
 const plugin = 'packages/cli';
-const reasonsPage = 'docs/maintainers/dependencies.md';
+const reasonsPage = 'tools/floors/dependencies.md';
 
 /** `@scope/name/sub` is `@scope/name`. */
 const packageNameOf = (specifier: string): string =>

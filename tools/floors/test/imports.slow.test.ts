@@ -164,7 +164,7 @@ it.each([
   'imports break the rules',
   'packages/node-agent/package.json lacks ajv in its dependencies',
   'packages/node-agent/package.json depends on pino, which no source imports',
-  'packages/node-agent/package.json uses yaml, for which docs/maintainers/dependencies.md gives no reason',
+  'packages/node-agent/package.json uses yaml, for which tools/floors/dependencies.md gives no reason',
   'packages/attic/src is on no floor',
   'tools/empty/src yields no modules',
   'docs/architecture.md has an outdated package graph',

@@ -32,7 +32,7 @@ const configuration = [
   '.dependency-cruiser.mjs',
   '.oxlintrc.json',
   'docs/architecture.md',
-  'docs/maintainers/dependencies.md',
+  'tools/floors/dependencies.md',
   'scripts/lint-plain.mjs',
   'scripts/lint-purity.mjs',
 ];

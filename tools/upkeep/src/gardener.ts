@@ -1,3 +1,6 @@
+// `npm run upkeep -- gardener 1.156` updates the Go modules, the fields that the structure checks
+// accept, and the feature gates, admission plugins and APIs that a Shoot may use. The fields of
+// older releases stay accepted. Add new enum values to packages/api/src/kinds by hand.
 import { join } from 'node:path';
 import { withoutComments } from './go-source.js';
 import {

@@ -1,3 +1,14 @@
+// `npm run upkeep -- kubernetes 1.39` updates the minor's declared features and gates, the Pod and
+// Node types, the oracle's Go modules and the support table. It then lists the upstream logic that
+// has changed since the releases in ported.json. Port that by hand:
+// 1. Add each new feature to packages/declared-features/src/features, and list it in
+//    registry/releases.ts. If a feature changed, keep its old behavior in `variants` there.
+// 2. Port the other changes behind `isSince`. Large functions often change for other reasons. A
+//    helper that does not name declared features is watched only if ported-logic.ts lists it.
+// 3. If a feature reads a pod's status, keep that field in drain/pod-reader.ts of rollout.
+// 4. Run `npm run check -- oracle features`. `npm run e2e -- declared-features` also compares the
+//    plugins, for the minor of the real control plane.
+// 5. Run `npm run upkeep -- kubernetes 1.39 --ported` to record the releases.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {

@@ -16,7 +16,7 @@ const usage = `Usage: npm run upkeep -- COMMAND
   agent-node [--check]  move the agent's executable to the newest Node of its major, or only report one
   picture               retake the picture in the README; needs Chromium
 
-See docs/maintainers/upkeep.md.`;
+After an error, the files are restored. See docs/maintainers/releasing.md.`;
 
 function perform(command: string | undefined, args: string[]): Report {
   const string = { type: 'string' } as const;

@@ -1,3 +1,7 @@
+// The support table and each package's `engines` are written from support.json. Its
+// `oldestApiServer` is the release on which the suite `oldest-kubernetes` runs. To raise it, choose
+// one that conda-forge has as `kubernetes-server` and `kubernetes-client`, and then run
+// `npm run generate`.
 import { readdirSync } from 'node:fs';
 import { portedFile, readPorted } from './ported-logic.js';
 import { inRoot, pinnedVersion, read, type Report, staleMentions, write } from './repository.js';
