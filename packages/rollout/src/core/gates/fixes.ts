@@ -3,6 +3,9 @@
 //
 // In a recurring pool, each update may bring a later version. A node is affected if it has the
 // version on which a workload failed, or a later one.
+//
+// A deleted affected node that is reported as `NODE_LOST` has to be set aside as `gone` before a
+// host without the failed version may take its role.
 import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';

@@ -1,5 +1,9 @@
 // A workload that is gone, or fails everywhere, can never show that a version works. So after a
 // week its stop lapses: for later versions it is only a warning.
+//
+// A stop does not end just because the workload begins to fail on old nodes too. So an application
+// that broke by itself can keep a pool stopped until a user acts, or until the stop has lapsed and
+// a later version comes.
 import type { Pod } from '@gardener-inplace/api';
 import { day, parseTime } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';

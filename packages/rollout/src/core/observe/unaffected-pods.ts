@@ -5,6 +5,8 @@
 // For example, ten replicas are on updated nodes, and two crash and then move to old ones. The
 // other eight must not end the stop. Until the pool has a new target, only a pod that has failed
 // (`failedPods`), or one that is newer than those eight (`bystandersUntil`), shows a recovery.
+//
+// Any newer pod counts, even if the version breaks only another replica.
 import type { Pod } from '@gardener-inplace/api';
 import { podName, shortHash } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';

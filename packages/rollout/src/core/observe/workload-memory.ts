@@ -218,7 +218,11 @@ export function failedBefore(
   );
 }
 
-/** A problem of a whole workload is over once more of its pods are healthy on old nodes. */
+/**
+ * A problem of a whole workload is over once more of its pods are healthy on old nodes. If all
+ * failing pods leave the old nodes meanwhile, that number never rises, and the workload's failures
+ * stay ignored.
+ */
 function judgeEarlierOutage(
   { earlierProblems, findPeers }: HealthContext,
   pod: Pod,

@@ -1,5 +1,10 @@
 // The record: the state of a pool's rollout that has to survive a restart. Begin here to learn what
-// is stored. "The pool record" in packages/rollout/src/README.md says why there is one.
+// is stored.
+//
+// Marks on nodes cannot enforce a limit, because patches to different nodes never conflict. During
+// a change of leader, two controllers could each select a node. So one object lists the selected
+// nodes. A record that is missing, or that contradicts the nodes, is rebuilt from the slots that
+// either of them shows. A damaged record stops the pool with `RECORD_UNREADABLE`.
 //
 //   PoolRecord           this file            the target and the slots
 //     progress           progress.ts          everything else that one plan tells the next

@@ -1,5 +1,8 @@
 // Reads the decisions of users that a rollout ignores a node or a workload, and says which of them
 // still apply. They are stored in an annotation beside the record, and no plan changes them.
+//
+// A node that is set aside or leaves its pool frees its slot at once, so bringing it back can
+// exceed the limit.
 import type { Node, ObjectMeta } from '@gardener-inplace/api';
 import { isRecord } from '@gardener-inplace/api/internal';
 import { readPoolNode } from '../../node/pool-node.js';

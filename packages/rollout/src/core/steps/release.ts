@@ -1,5 +1,8 @@
 // Returns nodes to service. A release removes our marks, our cordon and the annotation that
 // protects the node from the cluster autoscaler.
+//
+// If a user cordons a node that we have cordoned already, the two cordons cannot be told apart, and
+// the release removes both.
 import type { Node } from '@gardener-inplace/api';
 import type { Effect } from '@gardener-inplace/node-state';
 import { readMarks } from '@gardener-inplace/node-state/internal';

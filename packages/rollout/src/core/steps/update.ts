@@ -129,7 +129,10 @@ function mayStartUpdate(rollout: UpdateContext, member: RolloutNode): boolean {
   return drainedNodeBlocker(rollout, member) === undefined;
 }
 
-/** Sets the ready mark, after a check against the API server that the node is still empty. */
+/**
+ * Sets the ready mark, after a check against the API server that the node is still empty. We assume
+ * that the scheduler is no further behind than that list of pods.
+ */
 function markReady(
   rollout: UpdateContext,
   member: RolloutNode,

@@ -1,5 +1,8 @@
 // Stores the core's selection in the pool record on a MachineDeployment, and then claims the
 // selected nodes. Both are one decision, so no node is claimed if the write of the record fails.
+//
+// A node is selected when the record is written, so its claim may still land after a pause. If
+// another deployment of the pool was paused in between, its nodes in the record wait.
 import { type MachineDeployment, resources } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { refusesWrites } from '../../../objects/reasons.js';

@@ -1,5 +1,9 @@
 // Builds the writes that change the size of a MachineSet, and that create or delete its machines.
 // The size is `spec.replicas`, and should equal the number of machines that the set owns.
+//
+// A size is always written as an absolute number, never as an increment. A Machine may still be
+// created or deleted after the process that decided it has died. If that leaves one too many or too
+// few, a later plan corrects it.
 import { type Machine, type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision, type Write } from '../../../objects/write.js';
