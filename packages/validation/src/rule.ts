@@ -107,7 +107,7 @@ export interface Rule<Context> {
   readonly exceptions?: string;
   /** The upstream function or document that the rule follows. */
   readonly source: string;
-  /** First Gardener release with the rule. */
+  /** First Gardener release with the rule, such as `'1.124'`. It does not limit when it runs. */
   readonly since?: string;
   /** If this rule fails, the remaining rules of its block are skipped. Default false. */
   readonly decisive?: boolean;

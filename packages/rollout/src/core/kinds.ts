@@ -1,5 +1,9 @@
 // The fixed traits of every kind of pool. What may change from one plan to the next is not a trait:
 // a driver reports that in its `RolloutPool` and its `Driver`.
+//
+// The core asks for a trait, as in `kind.canGiveBack`, and never for the name of a kind. The gates
+// of gates/table.ts get a driver's facts from gates/plan-starts.ts: in `RolloutFacts` if a forecast
+// needs them too, and otherwise in `RealPoolFacts`.
 import type { PodHoldScope } from '../drain/pod-holds.js';
 
 /** No trait is optional, so the compiler asks every kind about a new one. */

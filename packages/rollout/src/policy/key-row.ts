@@ -23,7 +23,8 @@ export interface KeyRow {
   readonly default?: string | number | boolean;
   /**
    * The default in words, for a key whose absence is not always the same as one of its values. The
-   * manual prints it in place of `default`.
+   * manual prints it in place of `default`. Give a new key one, so that the manual prints no value
+   * to copy: setting the key, even to its default, makes older agents wait.
    */
   readonly otherwise?: string;
   /** The drivers that cannot honor the key, each with the reason. All others read it. */
@@ -34,7 +35,7 @@ export interface KeyRow {
    *
    * An agent of level 1 discards a whole policy that has a key it does not know, while one of level
    * 2 reads only its own keys. So a new key needs level 2, or a new level if the agent has to obey
-   * it.
+   * it. The agent's own level is `agentLevel` in node-update/src/pools/work.ts.
    */
   readonly agentLevel?: number;
   /** What to use instead. */

@@ -1,6 +1,9 @@
 // Lists the rules for Shoots in the order in which they run. Rules are grouped into blocks. When a
 // rule with `decisive: true` fails, the rest of its block is skipped, but the next block still
 // runs.
+//
+// In Gardener, most `V-SHOOT` rules are in pkg/api/core/validation/shoot.go, the `V-ADM` rules in
+// plugin/pkg/shoot/validator, and the defaults in plugin/pkg/shoot/mutator.
 
 import type { AdmissionContext } from '../model/admission.js';
 import type { ShootState, ShootUpdate } from '../model/shoot-update.js';

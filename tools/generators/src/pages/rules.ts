@@ -109,7 +109,7 @@ const introduction = `\`kubectl inplace validate\`, the admission webhook and th
   messages. _Source_ links to the rule's code. For a rule that follows [Gardener](https://github.com/gardener/gardener), _Source_ also names
   Gardener's function and the first Gardener release with that rule.
 
-  See also the [differences from upstream](differences.md) and [how to add a rule](../maintainers/rules.md).`;
+  See also the [differences from upstream](differences.md) and [how to add a rule](../maintainers/writing-code.md#a-validation-rule).`;
 
 function entry(
   { id, sentence, condition, exceptions, source, since }: RuleDescription,
@@ -145,7 +145,7 @@ export function rules(): Generated {
   );
   if (unused.length > 0) {
     throw new Error(
-      `${unused.join(', ')} would never run. Add it to a list of rules: see docs/maintainers/rules.md.`,
+      `${unused.join(', ')} would never run. Add it to a list of rules: see docs/maintainers/writing-code.md.`,
     );
   }
   const chapterOf = ({ id }: RuleDescription): Chapter | undefined =>

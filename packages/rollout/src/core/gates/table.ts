@@ -1,6 +1,10 @@
 // The table of the gates about the policy and about the health of updated nodes. A row is a gate,
 // and a column is a purpose for which the planner asks, such as starting the next node. A cell says
 // whether that gate applies to that purpose.
+//
+// In a forecast, these gates see only some of the nodes, and do not hold back a node that a user
+// has selected. If that would make the forecast wrong for a new gate, use `nodeGates` or
+// `poolGates` in gates.ts instead.
 import type { Blocker } from '../../objects/blocker.js';
 import type { Observation } from '../observation.js';
 import {

@@ -28,7 +28,14 @@ interface Heading {
   readonly programs?: readonly GardenerProgram[];
 }
 
-/** A scene either plays on a landscape of its own, or has a `run` that starts what it needs. */
+/**
+ * A scene either plays on a landscape of its own, or has a `run` that starts what it needs, such as
+ * a single agent from ../test-node/. Each entry of `scenes` becomes a jest test.
+ *
+ * In `play`, `yield* rollout(stage, change)` changes the Shoot and checks the whole update.
+ * `pools: twoNodes` keeps a scene small. To play it on real machines, add it to one of the
+ * `clusters` in e2e/real-node/scenes/scenes.ts, and run `npm run e2e -- NAME`.
+ */
 export type Scene = Heading & (StagePlay | { run(context: SceneContext): AsyncIterable<Check> });
 
 /**
