@@ -1,3 +1,4 @@
+// The agent's loop and its periodic tasks report to this one list, which is published on the Node.
 import { redact } from '@gardener-inplace/api/internal';
 import { monotonic } from '../monotonic.js';
 import type { Clock, ProblemReporter } from '../ports.js';
