@@ -1,5 +1,6 @@
-# Publishes the manual on GitHub Pages. This workflow has never run. See
-# docs/maintainers/documentation.md.
+# Publishes the manual on GitHub Pages. This workflow has never run. To turn it on, choose "GitHub
+# Actions" as the source of Pages, and set the repository variable SITE_BASE to /REPOSITORY/. For a
+# domain of its own, set the variable to /.
 name: Site
 
 on:
