@@ -3,6 +3,7 @@ import { type Block, isManual, isReadme, type Page } from './page.js';
 
 const width = 120;
 const readmeLines = { least: 20, ofPackage: 60, ofRoot: 150 };
+const maxWords = 40_000;
 const languages = ['sh', 'console', 'js', 'ts', 'text', 'mermaid'];
 const attributeNames = ['file', 'add-to', 'exit', 'until', 'covered-by', 'lines'];
 
@@ -41,6 +42,22 @@ export function formProblems(
       problem === undefined ? [] : [`${page.path}:${line}: ${problem}`],
     );
   });
+}
+
+/**
+ * The hand-written pages of `docs/` can be read in an afternoon. Words are counted as by `wc -w`,
+ * with samples and markup.
+ */
+export function sizeProblems(pages: readonly Page[]): string[] {
+  const words = pages
+    .filter(
+      ({ path, lines }) => path.startsWith('docs/') && !lines[0]?.startsWith('<!-- Generated'),
+    )
+    .flatMap(({ lines }) => lines.join(' ').match(/\S+/g) ?? []).length;
+  if (words <= maxWords) return [];
+  return [
+    `docs/: the hand-written pages have ${words} words; the limit is ${maxWords}. Move facts to the reference or the code, as docs/maintainers/documentation.md says`,
+  ];
 }
 
 /** Markdown cannot wrap the row of a table, and its cells need room for whole sentences. */

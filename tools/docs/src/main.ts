@@ -4,7 +4,7 @@ import { join, normalize, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { isRunnable } from './blocks.js';
 import { pagesIn } from './find-pages.js';
-import { formProblems } from './form.js';
+import { formProblems, sizeProblems } from './form.js';
 import { forEachCluster, formatFailure, isManual, type Page, parsePage } from './page.js';
 import { needsPromtool, providePromtool } from './promtool.js';
 import { fillStore } from './store.js';
@@ -107,6 +107,7 @@ const unknown = prefixes.filter((prefix) => !pages.some(({ path }) => path.start
 tally.report('widths, links and lengths', [
   ...unknown.map((path) => `${path}: no such page`),
   ...formProblems(pages, exists, read, release.commit).filter(isChosen),
+  ...sizeProblems(pages).filter(isChosen),
   ...taskProblems(pages).filter(isChosen),
 ]);
 const tasksTogether = {

@@ -103,7 +103,7 @@ function copyExample(example: string, folder: string): void {
 
 /** Only PATH is inherited, so that no page can find the developer's own cluster. */
 const environment = (
-  { blocks }: Page,
+  { path, blocks }: Page,
   folder: string,
   { root, scratch }: Workspace,
 ): NodeJS.ProcessEnv => ({
@@ -119,7 +119,7 @@ const environment = (
   KUBECONFIG: join(folder, '.kubeconfig'),
   NODE_OPTIONS: [
     pathToFileURL(join(root, 'scripts/loopback-only.mjs')),
-    ...(blocks.some(({ code }) => code.includes('startTestCluster'))
+    ...(isExample(path) || blocks.some(({ code }) => code.includes('startTestCluster'))
       ? [new URL('busy-hook.js', import.meta.url)]
       : []),
   ]

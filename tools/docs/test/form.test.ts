@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { formProblems } from '../src/form.js';
+import { formProblems, sizeProblems } from '../src/form.js';
 import { parsePage } from '../src/page.js';
 
 const release = 'abc1234'.padEnd(40, '0');
@@ -74,4 +74,14 @@ it('holds a sample to the lines that it promises', () => {
       (lines) => problemsOf(`\`\`\`js lines=2\n${'go();\n'.repeat(lines)}\`\`\`\n`).length,
     ),
   ).toEqual([0, 1]);
+});
+
+it.each([
+  ['docs/b.md', '', 1],
+  ['docs/maintainers/b.md', '', 1],
+  ['docs/reference/b.md', '<!-- Generated from c -->\n', 0],
+  ['examples/b/README.md', '', 0],
+])('beside 40,000 words, one more in %s after %j gives %i problems', (path, head, count) => {
+  const full = parsePage('docs/a.md', 'two words\n'.repeat(20_000));
+  expect(sizeProblems([full, parsePage(path, `${head}word`)])).toHaveLength(count);
 });
