@@ -31,14 +31,9 @@ install_on_metal_1_first() {
   kubectl inplace release metal-2 metal-3 metal-4
 }
 
-# Creates the objects that the page only names: the Deployment of `roll`, and one that needs a
-# declared feature.
+# Creates a Deployment that needs a declared feature, which the page only names.
 other_objects() {
-  for namespace in gardener-inplace research; do
-    kubectl create namespace "$namespace" --dry-run=client -o json | kubectl create -f -
-  done
-  kubectl create deployment inplace-conductor-gpu -n gardener-inplace --image conductor --replicas 0 --dry-run=client -o json |
-    kubectl create -f -
+  kubectl create namespace research --dry-run=client -o json | kubectl create -f -
   kubectl create -f - <<YAML
 apiVersion: apps/v1
 kind: Deployment

@@ -4,9 +4,18 @@
   intro: |
     `kubectl inplace explain NODE` shows why an update failed. A message from this project's node agent starts with one of these
     codes. A timeout that the controller reports has no such code, and neither has a message from gardener-node-agent. Remove the
-    cause, then run `kubectl inplace retry NODE`.
+    cause, then run `kubectl inplace retry NODE`. The output of the update command is in
+    `/var/lib/gardener-inplace-node-agent/os-update.log` on the node.
+
+    Bring an unreachable node back before you retry. If the node's labels do not match the pool's selector anymore, restore them
+    first. If the host has registered under another name, set the old name aside as `gone`.
+
+    gardener-node-agent also retries by itself, unless the host has booted its previous OS version.
 
 - heading: '### Failures in an InPlacePool'
+  intro: |
+    You must retry a failed `apply` even if `upToDate` succeeds, because the host may be half updated. If only the reboot did not
+    happen, you can reboot the host yourself instead.
   table: pool failures
   codes:
     POOL_DELETED:

@@ -18,7 +18,7 @@
 
 - heading: '### Manual action is needed at once'
   intro: |
-    With these codes, the pool reports at once that it [needs manual action](states.md#when-a-pool-needs-manual-action). The pool also
+    With these codes, the pool reports at once that it [needs manual action](plugin.md#when-a-pool-needs-manual-action). The pool also
     does so for any node that counts as failed, whatever the node's code.
   table: urgent
 

@@ -47,8 +47,9 @@ export interface DrainRisk {
     | 'BUDGET_USED_UP'
     /**
      * Delays: the pod's PodDisruptionBudget will wait for a replacement that fits on no other node,
-     * so the drain will not end without more room. Fix: Add a node, or relax the pod's topology
-     * spread or its PodDisruptionBudget.
+     * so the drain will not end without more room. This is a forecast from requests and required
+     * scheduling constraints, and no rollout waits because of it. Fix: Add a node, or relax the
+     * pod's topology spread or its PodDisruptionBudget.
      */
     | 'NO_ROOM'
     /**
@@ -80,7 +81,9 @@ export interface DrainRisk {
     | 'SINGLE_REPLICA'
     /**
      * Disrupts: the pod has an `emptyDir`, `ephemeral` or `hostPath` volume, or a volume that
-     * is tied to its node. Fix: Copy what you need, or use a volume that other nodes can mount.
+     * is tied to its node. Not reported for an `emptyDir` in memory, or one that the cluster
+     * autoscaler's `safe-to-evict` annotations cover. Fix: Copy what you need, or use a volume that
+     * other nodes can mount.
      */
     | 'LOCAL_DATA'
     /**

@@ -21,17 +21,23 @@ type BlockerCode = keyof typeof blockerCodes;
  * are unclear on their own.
  */
 const fixes: Readonly<Record<string, string>> = {
+  AGENT:
+    'If this takes too long, check the log of the program that updates the node. If the agent waits for an OS version that the node already runs, check how it [reads that version](../gardener/node-agent.md#the-os-version).',
   AGENT_TOO_OLD: 'Upgrade the agent, or remove the key or variable from the pool.',
   BLOCKED: 'Remove the cause that `kubectl inplace explain` names.',
   BUDGET_IN_USE:
     'Wait until the other pods of the PodDisruptionBudget are ready. If no node has room for them, add a node.',
   BUDGET_USED_UP:
     'Get the other pods of the PodDisruptionBudget ready again. If no node has room for them, add a node.',
+  CANARY_UNHEALTHY:
+    'Check the node and its pods. If its kubelet has rejected three pods, fix the cause and delete them. After three failed trials, give the pool a fixed version, or set the canary aside as `accepted` to try another.',
   CHECK_FAILED: 'Fix what the check reports. The rollout continues once the check passes.',
-  CHECK_MISSING: 'Pass the file that defines the check or hook to `roll`, with `--policy`.',
+  CHECK_MISSING:
+    'Pass the file that defines the check or hook to `roll`, with `--policy`. To remove the check or hook, pass a file without it.',
   CONTROL_PLANE:
-    'Wait, or repair the unhealthy node. Control plane nodes are updated one at a time.',
-  DRAIN_GIVEN_UP: 'Find out why the pods could not leave. The node is uncordoned next.',
+    'Wait, or repair the unhealthy node. Control plane nodes are updated one at a time. A healthy node is `Ready` and uncordoned, and has a fresh Lease. Its etcd and kube-apiserver mirror pods are ready, or it has `EtcdIsVoter` on k3s and RKE2.',
+  DRAIN_GIVEN_UP:
+    'Find out why the pods could not leave. The node is uncordoned next. It is tried again when the obstacle is gone, or after 30 minutes to eight hours. Pods without room wait for a change, such as a new node.',
   DRAIN_IMPOSSIBLE:
     'Follow the advice of `kubectl inplace explain NODE`, which depends on what keeps the pod.',
   EVICTION_BLOCKED:
@@ -46,7 +52,10 @@ const fixes: Readonly<Record<string, string>> = {
   LIMIT_PER_LABEL: 'Wait until one of those nodes is back in service.',
   MANUAL:
     'Run `kubectl inplace select NODE`, or `kubectl inplace roll` for a whole pool of a Shoot.',
-  NODE_LOST: 'Bring the node back, or run `kubectl inplace set-aside NODE --because gone`.',
+  NODES_SKIPPED:
+    'See what these nodes wait for. If writes to a node are refused, fix the admission policy that denies them, or the controller that causes the conflicts. The node is tried again regularly. If it was already selected, it counts against `maxUnavailable` meanwhile.',
+  NODE_LOST:
+    'Bring the node back, or run `kubectl inplace set-aside NODE --because gone`. Do the same for a healthy canary that was removed during its soak, for example while `roll` was not running. If the node has registered again and nothing shows whether it has the update, check the host and use `--because accepted`.',
   NODE_UNREACHABLE:
     'Repair the node. Or power it off, and then add the taint `node.kubernetes.io/out-of-service`.',
   NODE_WORSE:
@@ -56,8 +65,10 @@ const fixes: Readonly<Record<string, string>> = {
   NO_FREE_SLOT:
     'Wait for running updates, and repair or retry the nodes that are down or have failed. To update more nodes at once, raise the limit that the message names.',
   NO_REPORT:
-    'If this lasts for minutes, run `journalctl -u gardener-inplace-node-agent` on the node.',
+    'If this lasts for minutes, run `journalctl -u gardener-inplace-node-agent` on the node. If the node was just updated, no further update starts, because the update may have broken the agent.',
   PAUSED: 'Run `kubectl inplace resume POOL`.',
+  PODS_NOT_STARTING:
+    'Check the Events of the pods. If the rollout has stopped, see [Pods fail on updated nodes](../troubleshoot.md#pods-fail-on-updated-nodes).',
   POOL_SEEMS_AUTOMATIC:
     "Check the pool's `updateStrategy` in the Shoot. If the pool is manual, stop selecting nodes by hand, and run `roll` again 10 minutes after the last update.",
   RECORD_UNREADABLE:
@@ -68,8 +79,10 @@ const fixes: Readonly<Record<string, string>> = {
   SET_ASIDE: 'To include the node again, run `kubectl inplace set-aside NODE --undo`.',
   SEVERAL_BUDGETS: 'Change the selectors so that only one PodDisruptionBudget covers the pod.',
   TWO_ETCD_MEMBERS:
-    'Add a third member, or [accept the outage](../without-gardener/control-plane.md#two-etcd-members).',
+    'Add a third member, or [accept the outage](../without-gardener/kubeadm.md#two-etcd-members).',
   UNREADABLE: 'Correct the field that `kubectl inplace status -o yaml` lists under `unreadable`.',
+  VOLUMES:
+    "If this lasts, check the CSI driver. The plugin cannot see this wait, so read the controller's log.",
 } satisfies Partial<Record<BlockerCode, string>>;
 
 /** A trait decides the group of a code. Without one, what its wait needs does. */

@@ -53,8 +53,10 @@ export interface PoolWarning {
      */
     | 'NAMESPACE_UNMATCHED'
     /**
-     * No controller seems to be running for the pool. Fix: Check the controller's pods and their
-     * logs.
+     * No controller seems to be running for the pool. The plugin needs to read the controller's
+     * Lease for this warning. It does not notice that `roll` has ended, or that a program with
+     * `runNodeRollout` has ended between two updates. Fix: Check the controller's pods and their
+     * logs. If you have turned `leaderElection` off, delete the old Lease.
      */
     | 'NOBODY_LEADS'
     /**
