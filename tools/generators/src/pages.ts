@@ -10,10 +10,10 @@ import { chart } from './pages/chart.js';
 import { chartValues } from './pages/chart-values.js';
 import { codes } from './pages/codes.js';
 import { configuration } from './pages/configuration.js';
+import { events } from './pages/events.js';
 import { inPlacePool } from './pages/in-place-pool.js';
 import { kindsOfPool } from './pages/kinds.js';
 import { labels } from './pages/labels.js';
-import { mainApis } from './pages/main-api.js';
 import { metrics } from './pages/metrics.js';
 import { policyPage } from './pages/policy.js';
 import { publicNames } from './pages/public-names.js';
@@ -47,7 +47,6 @@ const suites = (): Promise<{ readonly outputs: readonly Output[] }> =>
   import(pathToFileURL(join(root, 'scripts/suites/tables.mjs')).href);
 
 export const generators = {
-  'main APIs': mainApis,
   'public names': publicNames,
   commands,
   configuration,
@@ -60,6 +59,7 @@ export const generators = {
   'chart values': chartValues,
   labels,
   metrics,
+  events,
   support,
   suites,
   chart,

@@ -1,6 +1,6 @@
 // Compares the page of codes with the sources. Every upper-case string counts as a code, so that no
 // way of reporting one is overlooked.
-import type { Source } from './package-sources.js';
+import { type Source, withoutComments } from './package-sources.js';
 
 const notCodes = {
   signals: 'SIGHUP SIGINT SIGKILL SIGTERM',
@@ -27,8 +27,6 @@ const ignored = new Set(Object.values(notCodes).flatMap((words) => words.split(/
  */
 const codePattern =
   /(?<=['"`])[A-Z][A-Z\d_]{3,}(?=: )|(?<=')(?:[A-Z][A-Z\d_]{3,}|Client[A-Z]\w+)(?=')/g;
-
-const withoutComments = (text: string): string => text.replaceAll(/^\s*(?:\/\/|\/?\*).*/gm, '');
 
 /** The codes that the sources have and the page lacks, and the reverse. */
 export function codeProblems(listed: ReadonlySet<string>, sources: readonly Source[]): string[] {

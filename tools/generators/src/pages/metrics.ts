@@ -80,11 +80,12 @@ export async function metrics(): Promise<Generated> {
       'Only the active replica of the controller reports pools. The series of a pool disappear three minutes after the pool is deleted.',
     ),
     renderMetricTable(own.filter(({ isPoolGauge }) => isPoolGauge)),
-    prose(`[States of a pool](states.md) explains the \`state\` of a rollout, and [Node phases](state-machine.md) explains \`phase\`.
+    prose(`[States of a pool](plugin.md#states-of-a-pool) explains the \`state\` of a rollout, and [Node phases](state-machine.md) explains \`phase\`.
 
       A \`reason\` is a [reason code](codes.md#why-a-node-or-pool-waits), such as \`SOAKING\` or \`WINDOW_CLOSED\`. A series with a \`reason\`
       has the value 1, and exists only while that reason applies. A healthy rollout has reasons too, so alert only on
-      \`gardener_inplace_rollout_needs_person\` and on failed nodes.`),
+      \`gardener_inplace_rollout_needs_person\` and on failed nodes. \`gardener_inplace_pool_problem\` shows the cause. Do not alert on
+      it, because each change of a label would restart the alert's \`for\` time.`),
     ['### States of a node'],
     prose(`\`gardener_inplace_node_reason\` has no series for a node that only waits for its update, or for a pool that is done. Its label
       \`state\` has one of the following values. A pool has at most 100 series for \`updating\` and \`unavailable\`.`),
@@ -95,6 +96,11 @@ export async function metrics(): Promise<Generated> {
     ['## Standard metrics'],
     prose('Most of these metrics have the same names as in controller-runtime and client-go.'),
     await standardMetrics(),
+    ['## Health probes'],
+    prose(`The port of the metrics also serves \`/healthz\` and \`/readyz\`. It has no TLS and no authentication. Add \`?verbose\` to the
+      path of a probe to see each of its checks. A replica of the controller that is not the leader still reports that it is ready.
+
+      After SIGTERM, the node agent shuts down within 5 seconds, and the other programs within 30 seconds.`),
   );
   return {
     outputs: [page('docs/reference/metrics.md', 'the metrics that the programs register', lines)],

@@ -31,6 +31,9 @@ export const packageSources = (): Source[] =>
     .sort()
     .map(readSource);
 
+export const withoutComments = (text: string): string =>
+  text.replaceAll(/^\s*(?:\/\/|\/?\*).*/gm, '');
+
 /**
  * The strings that directly follow a doc comment and `lead`, each with its comment as one line.
  * `lead` must capture nothing.
