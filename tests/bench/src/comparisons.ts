@@ -1,5 +1,6 @@
 // The rows of `npm run bench`. Each holds us against something that a user could pick instead, or
-// against a physical floor. The first table of docs/reference/performance.md has all of them.
+// against a physical floor. Each is in the first table of docs/reference/performance.md or of
+// ../README.md.
 import { conductorTime, conductorTimeRow } from './controller-memory/conductor-cost.js';
 import { evictionRows, realEvictions, simulatedEvictions } from './evictions/evictions.js';
 import { informerCache, informerRows } from './informer/informer-cache.js';

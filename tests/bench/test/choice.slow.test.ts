@@ -2,14 +2,13 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { chooseMeasurements, type Flags } from '../src/choice.js';
 
-const page = readFileSync(
-  new URL('../../../docs/reference/performance.md', import.meta.url),
-  'utf8',
+const pages = ['../../../docs/reference/performance.md', '../README.md'].map((path) =>
+  readFileSync(new URL(path, import.meta.url), 'utf8'),
 );
 
-/** The texts of `--only` in a part of the page: in its commands, and in its tables' last column. */
+/** The texts of `--only` in a part of a page: in its commands, in parentheses and in its tables. */
 const namesIn = (text: string): readonly string[] =>
-  [...text.matchAll(/(?:--only |\| `)'([^']+)'/g)].map(([, name]) => name!);
+  [...text.matchAll(/(?:--only |\| `|\(`)'([^']+)'/g)].map(([, name]) => name!);
 
 describe('the flags of the benchmark', () => {
   it.each<[Flags, string[]]>([
@@ -27,14 +26,15 @@ describe('the flags of the benchmark', () => {
   });
 });
 
-describe('the page on performance', () => {
-  it('names only rows that exist', () => {
-    expect(namesIn(page)).toContain('forecast');
-    expect(namesIn(page).filter((only) => chooseMeasurements({ only }).length === 0)).toEqual([]);
+describe('the page on performance and the README', () => {
+  it('name only rows that exist', () => {
+    const names = pages.flatMap(namesIn);
+    expect(names).toContain('forecast');
+    expect(names.filter((only) => chooseMeasurements({ only }).length === 0)).toEqual([]);
   });
 
-  it('has every comparison in its first table', () => {
-    const listed = namesIn(/(?:^\|.*\n)+/m.exec(page)![0]);
+  it('have every comparison in the first table of one of them', () => {
+    const listed = pages.flatMap((page) => namesIn(/(?:^\|.*\n)+/m.exec(page)![0]));
     const names = chooseMeasurements({}).flatMap(({ measurement }) => measurement.names);
     expect(names.filter((name) => !listed.some((text) => name.includes(text)))).toEqual([]);
   });
