@@ -1,9 +1,9 @@
 // Installs our tarballs beside each major of @kubernetes/client-node, and runs a user's programs
 // there.
 import assert from 'node:assert/strict';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { inRoot } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
 import { noRegistry } from './pack.mjs';
@@ -32,15 +32,15 @@ const withAuthProvider = `import { once } from 'node:events';
   server.close();`;
 
 /**
- * The manual's check of the guide's controller: conflicts, an outage after each installation, and
- * two retries.
+ * The manual's check of examples/node-state-controller: conflicts, an outage after each
+ * installation, and two retries.
  */
 const withGuide = `import { writeFileSync } from 'node:fs';
   import { startTestCluster } from '@gardener-inplace/test-cluster';
   const cluster = await startTestCluster();
   process.env.KUBECONFIG = 'kubeconfig';
   writeFileSync('kubeconfig', cluster.kubeconfig());
-  await import('./update-node.mjs');
+  await import('./check-update-node.mjs');
   await cluster.stop();`;
 
 const withPlanners = `import { conduct, createMachine, inNewCluster } from './own-controller.js';
@@ -49,12 +49,12 @@ const withPlanners = `import { conduct, createMachine, inNewCluster } from './ow
 const userPrograms = ['own-controller.ts', 'every-signature.ts', 'lists-and-informers.ts'];
 
 function writePrograms(project) {
-  const guide = readFileSync(inRoot('docs/libraries/node-state.md'), 'utf8');
-  writeFileSync(
-    join(project, 'update-node.ts'),
-    /```ts file=update-node\.ts.*\n([^]*?)```/.exec(guide)[1],
-  );
-  copyFileSync(inRoot('tools/docs/setup/update-node.mjs'), join(project, 'update-node.mjs'));
+  for (const file of [
+    'examples/node-state-controller/update-node.mjs',
+    'tools/docs/setup/check-update-node.mjs',
+  ]) {
+    copyFileSync(inRoot(file), join(project, basename(file)));
+  }
   for (const file of userPrograms) {
     copyFileSync(inRoot('tests/conformance/test/clients', file), join(project, file));
   }
@@ -100,16 +100,9 @@ export async function tryClientNode(packed, node, major) {
     assert.equal(await runModule(withAuthProvider), 'Bearer stored\n');
     if (major === undefined) return;
     writePrograms(project);
-    await run(
-      'npx',
-      'tsc',
-      '--strict',
-      '--skipLibCheck',
-      '--module',
-      'nodenext',
-      'update-node.ts',
-      ...userPrograms,
-    );
+    const tsc = ['tsc', '--strict', '--skipLibCheck', '--module', 'nodenext'];
+    await run('npx', ...tsc, ...userPrograms);
+    await run('npx', ...tsc, '--allowJs', '--checkJs', '--noEmit', 'update-node.mjs');
     await runModule(withGuide);
     assert.equal(await runModule(withPlanners), 'gpu-1 metal string\n');
     await tryRealServer(project, major, (args, env) => runWith(env, node, args));

@@ -50,6 +50,9 @@ export function transitionNode(
 /**
  * The node's agent sends this when it has installed a target: by default that of its open attempt,
  * or else the node's. The node stays cordoned. A success after a failure still counts.
+ *
+ * Pass the `target` that the agent has installed, because a success counts only for that target. An
+ * agent that only sets a label names no target, so the default applies to it too.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
@@ -59,6 +62,8 @@ export function transitionNode(
 /**
  * The node's agent sends this, with a `message`, when it stops trying to update the node. The node
  * stays cordoned.
+ *
+ * A late failure fails the node whatever its target, because it leaves the machine in doubt.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
@@ -69,6 +74,10 @@ export function transitionNode(
  * Your controller sends this when a Succeeded node is healthy again. It removes the marks and the
  * cordon, notes the target in `marks.lastUpdate`, and the node is Idle. It is refused if the
  * success was for another target: send `result-rejected` then.
+ *
+ * A node that was cordoned before the update stays cordoned. The node keeps the annotations
+ * `inplace.gardener.cloud/attempt` and `inplace.gardener.cloud/last-update`, and the condition
+ * `InPlaceUpdate` with the reason `UpdateSuccessful`. They trigger no further update.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
@@ -111,6 +120,8 @@ export function transitionNode(
 /**
  * Your controller sends this, with the new `target`, when that changes while the node is Draining
  * or has a result. The drain starts again.
+ *
+ * If your agent names no target in its result, do not send this while it may still be at work.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
@@ -139,6 +150,8 @@ export function transitionNode(
 /**
  * Your controller sends this when the agent has reported success for another target. The node is
  * drained and updated again.
+ *
+ * `marks.rejectedResults` counts these rounds. To give up, send `rejected-too-often` instead.
  */
 export function transitionNode(
   node: ObjectInput<Node>,

@@ -1,4 +1,4 @@
-// Runs the controller of docs/libraries/node-state.md on a node whose pod is slow to leave. Every
+// Runs examples/node-state-controller on a node whose pod is slow to leave. Every
 // patch conflicts at its first try, and the server is unreachable for a moment after each
 // installation.
 import assert from 'node:assert/strict';
@@ -12,7 +12,7 @@ import {
   PolicyV1Api,
   setHeaderOptions,
 } from '@kubernetes/client-node';
-import { updateNode } from './update-node.js';
+import { updateNode } from './update-node.mjs';
 
 const config = new KubeConfig();
 config.loadFromDefault();
