@@ -1,8 +1,8 @@
-# Runs the manual's firmware controller as a program. Its first flash of metal-2 fails, and the
+# Runs examples/firmware-controller as a program. Its first flash of metal-2 fails, and the
 # plugin steers it to the end.
 source "$REPO/tools/docs/setup/programs.sh"
 cat >main.js <<'PROGRAM'
-import { rollFirmware } from './firmware.js';
+import { rollFirmware } from './firmware.mjs';
 
 let flashes = 0;
 await rollFirmware(async (host) => {

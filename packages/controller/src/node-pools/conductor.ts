@@ -60,9 +60,18 @@ export interface ConductorOptions {
    * clock.
    */
   readonly clock?: Clock | undefined;
-  /** Records Kubernetes Events on the nodes and on the pool's Lease. Default: none are recorded. */
+  /**
+   * Records Kubernetes Events on the nodes and on the pool's Lease. Default: none are recorded.
+   *
+   * Await its `stop()` before you close the client.
+   */
   readonly recorder?: EventRecorder | undefined;
-  /** Registry for the same metrics as those of `runPoolController`. Default: none are collected. */
+  /**
+   * Registry for the same metrics as those of `runPoolController`. Default: none are collected.
+   *
+   * Create a new one for each call. A second call with the same registry rejects, because the names
+   * are taken. With several pools, serve each registry on its own port or path.
+   */
   readonly metrics?: Metrics | undefined;
   /** Called once when the caches start, with the checks for a liveness and a readiness probe. */
   readonly onWatching?:

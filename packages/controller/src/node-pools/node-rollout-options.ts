@@ -37,11 +37,27 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
   /**
    * The Lease that holds the record, one per pool. It is created if it is missing. Its name is the
    * pool's name in metrics and Events.
+   *
+   * If you delete it, the rollout forgets the soak and the nodes that have disappeared. If no
+   * active replica runs, it also forgets the replaced targets.
    */
   readonly lease: { readonly namespace: string; readonly name: string };
   /**
    * What the nodes are to run, such as a version. A function is asked at least every 10 seconds. If
    * replicas disagree, the target that was set last wins, and the other replicas stand by.
+   *
+   * A target has 1 to 200 ASCII characters, without spaces.
+   *
+   * A replica on standby never takes over. If the active replica is gone before its rollout has
+   * finished, the other one reports `MANAGED_ELSEWHERE`. Start a replica with the newer target
+   * again, or roll back. After a rollback, a node that was marked ready for the abandoned target is
+   * updated too, even if nothing had changed it yet.
+   *
+   * A process that starts with one of the last 20 replaced targets first asks the active replica:
+   * - If that answers, the process goes on standby and stays there.
+   * - If that has stopped cleanly, the process rolls out its target after about 20 seconds.
+   * - If there is no answer, it does so after a minute. If a standby has had an answer before, it
+   *   waits for `updateTimeout`, because the active replica may only be cut off.
    */
   readonly target: string | (() => string);
   /**
@@ -51,6 +67,16 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    * after a stop, a crash, a lost connection or a retry, and a new drain. `signal` aborts at the
    * policy's `updateTimeout` and when the rollout's own signal does, and for no other reason.
    * Default: agents update the nodes.
+   *
+   * The Node shows the error's message and the `code` of each nested `cause`. `onWarning` also gets
+   * the causes' messages. A failed command leaves only its program and status on the Node, because
+   * its arguments and output may hold a secret. To say more, throw an error of your own: `new
+   * Error('the BMC refused the image', { cause: error })`.
+   *
+   * A success after the timeout replaces the failure. The result is saved even if the Node changes
+   * or is deleted meanwhile, or once the API server is back after an outage. If someone uncordons
+   * the node during the call, it is cordoned again, but pods that arrived in between are not
+   * evicted.
    */
   readonly update?:
     | ((
@@ -63,6 +89,9 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    * Who selects the next node. With `ManualInPlaceUpdate` a user does, with
    * `kubectl inplace select` or the label `node.machine.sapcloud.io/selected-for-update`. A
    * function is asked as often as `target`. Default: `AutoInPlaceUpdate`.
+   *
+   * To switch during a rollout, restart all replicas with the other value, or pass a function.
+   * Updates that have begun go on. Nodes are selected for as long as one replica is automatic.
    */
   readonly updateStrategy?:
     | NodesOptions['updateStrategy']
@@ -80,6 +109,9 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
   /**
    * Whether a node runs the target, for example by its kubelet version. Default: whether a rollout
    * has updated it to the target.
+   *
+   * The default compares the node's annotation `inplace.gardener.cloud/reached-target` with
+   * `target`.
    */
   readonly isUpdated?: ((node: Node & N, target: string) => boolean) | undefined;
   /**

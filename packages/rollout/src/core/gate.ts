@@ -25,6 +25,11 @@ export interface GateFacts {
  * Says why a node must not start its update now, or returns undefined. It must be synchronous. It
  * is asked again after each node that gets a slot. It does not stop an update that has begun.
  *
+ * A forecast calls it with simulated values for `now` and `away`, so read `now` instead of the
+ * clock. If the answer has an `until`, the forecast lets the node wait until then. `kubectl
+ * inplace` cannot call a gate and sees only its last answers, so prefer a policy field where one
+ * fits.
+ *
  * @example
  * const backup: Gate = (node) =>
  *   node.metadata?.labels?.['backup']
