@@ -34,6 +34,8 @@ export interface AccessQuestion extends CallOptions {
    * How long to repeat reviews that fail, as they do while an API server restarts. If it is set,
    * access counts as missing only when the server says so twice, two seconds apart. Default: 0, a
    * single attempt.
+   *
+   * An API server that has just started answers 403 until it has loaded its RBAC roles.
    */
   readonly patienceMilliseconds?: number | undefined;
   /** Called when a review has failed and will be repeated. */

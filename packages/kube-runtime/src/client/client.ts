@@ -17,6 +17,20 @@ export interface KubeClientOptions {
    * Several paths, separated by the system's path delimiter, are merged as in kubectl. Default,
    * unless `server` is set: KUBECONFIG or else `~/.kube/config`, then the pod's service account.
    * Files are read again when they change, for new credentials of the same context and server.
+   *
+   * An exec plugin is run again before its credentials expire. The auth providers `gcp` and `azure`
+   * renew their tokens through `cmd-path`. Responses are gzipped unless the kubeconfig sets
+   * `disable-compression`.
+   *
+   * The client differs from kubectl in these ways:
+   * - It sends credentials over plain HTTP to loopback, or if `insecure-skip-tls-verify` is set.
+   * - If `server` has no scheme, it uses HTTPS if the kubeconfig names a certificate.
+   * - It refuses a kubeconfig or token file above 16 MiB, or one that is neither UTF-8 nor UTF-16
+   *   with a byte order mark.
+   * - It fails if text follows a JSON kubeconfig or a plugin's JSON answer, if a `-data` field is a
+   *   list of bytes, or if the proxy address is malformed.
+   * - It follows no redirect.
+   * - It does not renew an expired token of the auth provider `oidc`.
    */
   readonly kubeconfig?: KubeconfigSource | KubeConfigShape | undefined;
   /**
@@ -45,7 +59,7 @@ export interface KubeClientOptions {
   readonly onWarning?: ((text: string) => void) | undefined;
   /** Called after every request; see `createMetrics().observeRequest`. */
   readonly onRequest?: ((facts: RequestFacts) => void) | undefined;
-  /** Maximum size of a response. Default: 256 MiB. */
+  /** Maximum size of a response, after decompression. Default: 256 MiB. */
   readonly maximumResponseBytes?: number | undefined;
   /** Maximum number of concurrent requests, not counting watches; 0 sets no limit. Default: 10. */
   readonly maximumRequestsInFlight?: number | undefined;
@@ -80,6 +94,14 @@ const optionNames: readonly (keyof KubeClientOptions)[] = [
  * Opens a client for one API server. Connections are made on first use and kept alive. Within its
  * time limit, a request is repeated up to ten times after a 429 or 5xx with `Retry-After`, and a
  * read also after a lost connection. An eviction is never repeated.
+ *
+ * After a 401, it reloads the credentials and retries once, unless you pass `fetch`. It does not
+ * limit the requests per second. It has no methods for `exec`, pod logs or port forwarding.
+ *
+ * It loads `@kubernetes/client-node` only for auth providers. Importing that package takes longer
+ * than most programs' first request, its informer stops after an outage, and its generated types
+ * would appear in every signature. In Jest, an auth provider needs
+ * `NODE_OPTIONS=--experimental-vm-modules`.
  *
  * @throws KubeError of reason `ClientConfiguration` when the configuration cannot be used.
  * @example

@@ -32,6 +32,15 @@ export interface KubeErrorFacts {
 /**
  * The error that a `KubeClient` rejects with. Its message never contains headers, tokens or whole
  * bodies.
+ *
+ * In a retry loop of your own:
+ * - After 408, 429 or 5xx, wait and retry. `retryAfterSeconds` has the server's delay.
+ * - After `ClientNetwork`, `ClientTimeout` or `ClientResponse`, read the object first, because a
+ *   write may have been stored.
+ * - After 409, read the object again and compute a new write. After 410, list again.
+ * - After 401, 403 or `ClientCredentials`, retry. If it persists, check the credentials and RBAC.
+ * - Do not retry any other 4xx, `ClientRequest`, `ClientConfiguration`, `ClientAborted` or
+ *   `ClientClosed`.
  */
 export class KubeError extends Error implements KubeErrorFacts {
   override readonly name = 'KubeError';

@@ -15,6 +15,7 @@ export interface InformerHealth {
   readonly stalledMilliseconds?: number;
   /** Failed attempts since the last list, event or bookmark. */
   readonly consecutiveFailures: number;
+  /** The error of the last failed request. The informer retries by itself. */
   readonly lastFailure: unknown;
   /**
    * For how long the server has been refusing our credentials (401) or rights (403); 0 when it is

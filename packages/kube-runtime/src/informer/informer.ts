@@ -27,7 +27,11 @@ export interface InformerOptions<T extends KubeObject> {
   readonly transform?: ((object: T) => T) | undefined;
   /** Freezes cached objects, so that tests catch mutations. Default: false. */
   readonly freeze?: boolean | undefined;
-  /** Objects per page. Default: 500. */
+  /**
+   * Objects per page. Default: 500.
+   *
+   * Lower it if a page times out. Informers do not use streaming lists (`sendInitialEvents`).
+   */
   readonly pageSize?: number | undefined;
   /** Interval between precautionary relists. Default: 10 hours, plus up to 10% jitter. */
   readonly relistMilliseconds?: number | undefined;

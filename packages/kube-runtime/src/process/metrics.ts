@@ -74,6 +74,9 @@ export interface Metrics {
 /**
  * Creates a program's metrics in a separate registry. The global registry is not used.
  *
+ * You cannot pass a registry of your own. Serve the metrics with `startProbeServer`, or return
+ * `await metrics.text()` from your own server.
+ *
  * @throws ConfigError if `program` or `version` is missing.
  * @example
  * const metrics = createMetrics({ program: 'node-labeller', version: '1.0.0' });

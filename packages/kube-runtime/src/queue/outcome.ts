@@ -39,6 +39,9 @@ const retriableCodes = new Set([401, 403, 408, 409, 410, 429]);
 /**
  * Decides how to retry an error. Retry-After is honored; conflicts, server errors and network
  * errors back off; other rejections are final.
+ *
+ * Every `Client…` reason backs off too, as does any error that is not a `KubeError` or a
+ * `TerminalError`, because a controller must not lose work.
  */
 export const retryFor = (error: unknown): Retry => {
   if (error instanceof TerminalError) return { kind: 'never' };
