@@ -19,6 +19,21 @@ import { createWatchHub } from './watch/watch-hub.js';
 
 /**
  * Starts an API server in memory.
+ *
+ * It serves the built-in kinds that node updates use, Gardener's kinds, and any CRD that you
+ * create, in its storage version. It has the subresources `status`, `eviction`, `binding`,
+ * `approval` and `scale`. It calls validating webhooks, taints new nodes, keeps the status of
+ * PodDisruptionBudgets, collects garbage and deletes namespaces.
+ *
+ * Beyond the main gaps that the manual lists, it differs from kube-apiserver in these ways:
+ * - The wording of errors and the default values of pods can differ.
+ * - Only metadata, ConfigMaps, Secrets, nodes, pods, PodDisruptionBudgets, Leases and Events are
+ *   validated.
+ * - Events are written through `events.k8s.io`. Core `v1` Events can only be read, and are not in
+ *   discovery.
+ * - There is no `log`, `exec` or `resize`, and no `scale` for CRDs, autoscalers or webhooks.
+ * - An object whose owner never existed is not collected.
+ *
  * @example
  * const cluster = await startTestCluster();
  * await fetch(`${cluster.url}/api/v1/nodes`);

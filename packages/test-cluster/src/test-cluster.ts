@@ -48,7 +48,16 @@ export interface Watches {
 export interface TestCluster {
   /** `http://127.0.0.1:PORT`, or https. */
   readonly url: string;
-  /** A kubeconfig, as text, with this cluster as its current context. */
+  /**
+   * A kubeconfig, as text, with this cluster as its current context.
+   *
+   * With it, kubectl can `get`, `describe`, `apply`, `patch`, `label`, `annotate`, `cordon`,
+   * `drain`, `scale`, `wait` and `delete`. `explain` knows only InPlacePools and your CRDs.
+   *
+   * `get` shows the usual columns for nodes, pods, Events, PodDisruptionBudgets, InPlacePools and
+   * your CRDs, and only the name and age of other kinds. Printer columns support fields, indexes,
+   * `[*]` and filters such as `[?(@.type=="Ready")]`.
+   */
   kubeconfig(): string;
   /** Reads and writes objects directly, without validation or admission. */
   readonly store: Store;

@@ -18,6 +18,13 @@ const hasOperationFailed = ({ metadata, status }: Shoot): boolean =>
  * MachineDeployments with the functions of worker-pool, keeps the list of pending pools, and closes
  * the operation once the deployments are where they should be. It also hibernates the Shoot and
  * wakes it.
+ *
+ * A field that you remove from the Shoot stays in the derived objects. If you remove a pool, only
+ * its MachineDeployments are deleted. A failed Machine leaves the operation at `Processing`, where
+ * Gardener reports `Error`.
+ *
+ * Like Gardener, it waits for a second MachineSet for five minutes after a change of the class. It
+ * also waits for nodes that report an old config and lack the taint `prefer-no-schedule`.
  */
 export function startGardenlet(
   options: GardenletOptions,

@@ -60,6 +60,9 @@ interface MachineProviderInput extends Omit<MachineProviderOptions, 'inventory'>
  * Stands in for the provider's half of machine-controller-manager: gives every Machine a server of
  * its pool and zone, reports it running once its node is ready, and takes the server back when the
  * Machine goes. Machines that are being updated in place are left alone.
+ *
+ * Each Machine's MachineClass must exist. It logs a warning if it finds no server for a Machine. It
+ * sets no finalizer, so add one to test slow deletions.
  */
 export function startMachineProvider(
   options: MachineProviderInput,

@@ -36,6 +36,9 @@ export interface Observer {
   readonly violations: readonly Violation[];
   /**
    * Checks the final state: every pool must be fully updated, with no marks left.
+   *
+   * A manual pool that still waits for its nodes to be selected counts as unfinished.
+   *
    * @param now RFC 3339
    * @throws TypeError if no write was about one of the pools.
    */
@@ -56,6 +59,10 @@ export interface Observer {
 /**
  * Creates an observer that checks each write against the invariants of a rollout, such as the
  * budget of each pool.
+ *
+ * It identifies each program by its user agent. Writes from `kubectl` and `kubectl-inplace` count
+ * as manual actions.
+ *
  * @param judged for programs under names of their own
  * @throws TypeError if a pool has no name or budget, or a program name is not a valid user agent.
  * @example

@@ -42,6 +42,9 @@ export type WorkloadsOptions = SimulationOptions;
 /**
  * Creates and replaces the pods of Deployments (without ReplicaSets) and DaemonSets. Repeated
  * failures are backed off.
+ *
+ * The pods have no volumes. On a real control plane, limit kube-controller-manager to garbage
+ * collection, PodDisruptionBudgets and certificate signing, or both create each pod.
  */
 export function startWorkloads(
   options: WorkloadsOptions,
