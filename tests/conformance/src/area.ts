@@ -1,3 +1,14 @@
+// An area is a group of upstream's test cases. A case with a field that GEP-0031 spells differently
+// runs in both spellings. To add an area:
+// - Add `src/adapters/CASEFILE/NAME.ts` and export `areas`. Adapters contain no expected values.
+// - List the area in `expected-areas.ts`, so that a missing adapter fails.
+// - Run `npm test -- --selectProjects conformance`.
+// To add an intended difference:
+// - Give a reason that an upstream maintainer could accept in differences.md, or in
+//   docs/reference/differences.md if users must know it.
+// - Use the entry's stable name in `src/differences/CASEFILE.ts`. A case counts as `differ` only if
+//   the entry applies and our result matches exactly.
+// - If no upstream case shows the difference, add a case to `test/own-cases`.
 /**
  * One case of a case file without its expectation: an adapter can't peek at the answer.
  *

@@ -1,3 +1,7 @@
+// A queue of marked Jobs or of pods without a controller keeps every node busy. In two stories of
+// three, a further pod stays for two days. No such pod may be evicted. Within those days, all other
+// nodes have to be updated, and the pool has to name the pod. It has to finish once the pod is
+// gone.
 import { expect, test } from '@jest/globals';
 import { playWork, workStoryOf } from '../src/jobs/play.js';
 

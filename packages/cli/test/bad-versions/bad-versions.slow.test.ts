@@ -1,3 +1,9 @@
+// Rolls out bad versions with Machines, the conductor and an InPlacePool, amid kills, outages,
+// deleted nodes, wrong clocks, and checks that fail, hang or flap. With one canary and a soak, a
+// bad version must never reach a second node or end in success, and a good one must finish.
+// ROLLOUT_SEED picks the first seed and ROLLOUT_SEEDS a number, and each then runs with all three
+// planners: `ROLLOUT_SEEDS=500 npm test -- cli/test/bad-versions`. A seed fixes the events, but not
+// the order of concurrent requests.
 import { describe, expect, it } from '@jest/globals';
 import { play } from './play.js';
 import { storyOf, versions } from './story.js';
@@ -14,10 +20,7 @@ const cases = Array.from({ length: count }, (_, index) => {
 
 const planners = ['controller', 'InPlacePool', 'conductor'] as const;
 
-/**
- * The planners share their core, so they take the seeds in turn. See docs/maintainers/testing.md
- * for the ways to ask for more.
- */
+/** The planners share their core, so by default they take the seeds in turn. */
 const plannerOf = (seed: number) => planners[seed % planners.length];
 const isSampled =
   process.env['FULL_MATRIX'] !== '1' &&

@@ -1,5 +1,8 @@
 // Stored states that follow each other differ by a write or two. FULL_MATRIX=1 tries them all; see
 // docs/maintainers/testing.md.
+//
+// There is a folder of stored states for the latest release, one for the first format, and one for
+// each other stored form that has a reader.
 
 const isFullMatrix = process.env['FULL_MATRIX'] === '1';
 

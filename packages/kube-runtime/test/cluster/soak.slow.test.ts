@@ -1,3 +1,5 @@
+// Simulates ten minutes of faults in about four seconds. For five hours with another seed:
+// SOAK_SEED=7 SOAK_SECONDS=120 npm test -- --selectProjects kube-runtime --testPathPatterns soak
 import { getEventListeners } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
 import { type Node, type Pod, resources } from '@gardener-inplace/api';

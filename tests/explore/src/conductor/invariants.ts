@@ -1,3 +1,18 @@
+// What a conductor promises:
+// - limit, consent, window: every selection respects the limit, holds and the window. Windows and
+//   cordons on other nodes count when a node is chosen, not when the patch arrives.
+// - cordon: it lifts only its own cordon, and never during an update.
+// - lost: a node that is deleted during its update, or after it was recorded as unhealthy, keeps
+//   its slot.
+// - excused: a node that is deleted after it was recorded as healthy keeps none.
+// - canary: no other node is chosen before the canary has been healthy for a whole soak, or while
+//   it is unhealthy.
+// - unwritable: a plan writes nothing to such a node. Without canaries, the others take the free
+//   slots.
+// - done: never with a node that is left to update, lost, unhealthy, not soaked or still in need of
+//   a write.
+// - progress: once writes succeed, it can reach `done` from every state and leave no annotation
+//   behind, even if no deleted node registers again.
 import type { Decided } from './decide.js';
 import {
   changed,

@@ -1,3 +1,7 @@
+// Reading the Lease, reading the nodes and each write are separate steps. A single conductor reads
+// both in one step.
+// Pools with a soak or with deletions have periods of 90 minutes instead of a window. A period
+// outlasts the soak and every timeout, and every outage lies within 24 hours of the node's update.
 /** A manual pool under machine-controller-manager, with its conductors. */
 export interface ConductorConfiguration {
   readonly name: string;

@@ -1,5 +1,16 @@
 // The oracle. It reads the ground truth, the cordons, the ready marks and the condition Complete,
 // and never the pool's record.
+//
+// A node starts when it gets the ready mark. A node that this round has updated is unhealthy while
+// it is down, or once its kernel has crashed a pod for five minutes.
+// - limit: no cordon takes the number of unavailable nodes above `maxUnavailable`.
+// - stop: no node starts while one is unhealthy, whatever happens on a node that has joined.
+// - past fault: after a recovery, one node starts, and the others wait until it is back. With a
+//   canary they also wait for its soak, and while the application crashes on it.
+// - new round: with a canary, the same holds at the beginning of each round.
+// - complete: no round ends with a host left to reboot, or with an updated node that is down or
+//   whose kernel crashes a pod.
+// - progress: both rounds can end from every state. With good kernels that takes no user.
 import { readyMark } from '../model/agents.js';
 import {
   type Host,

@@ -1,3 +1,8 @@
+// The caller stores the record in a ConfigMap with a precondition, and drops the plan if that
+// fails. The target and the nodes that are set aside are in another object, so a caller may act on
+// an old target with a current record.
+// A candidate that leaves the pool before it has a slot keeps its label and the autoscaler's
+// annotation, because they cannot be told from those of its new pool.
 import { canaryHealth } from '../invariants/canary.js';
 import { cordonOwnership, foreignMarks, order, wantedTarget } from '../invariants/node.js';
 import { calledOff } from '../model/cancellations.js';

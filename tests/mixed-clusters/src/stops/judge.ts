@@ -1,5 +1,8 @@
 // Checks that a stop lasts until its reason is gone, and that the pool takes down no pod that
 // works. It never reads the pool's record.
+//
+// After an outage that began before the trial, the workload's failures are ignored until a pod is
+// healthy on an old node. If no pod is left there, no stop is expected.
 import type { PoolStatus } from '@gardener-inplace/rollout';
 import { noCircle } from '../world/circles.js';
 import type { ModelPod } from '../world/world.js';

@@ -1,5 +1,9 @@
 // Notices writes that go round in a circle. It compares stored objects as text, so it understands
 // neither marks nor records.
+//
+// There are two signs of a circle. The planner still writes after 50 passes in one minute, or
+// writes bring an object back to the same state more than ten times in 60 minutes while no update
+// begins.
 
 export const noCircle = 'no writes go round in a circle';
 

@@ -1,3 +1,6 @@
+// The known differences from upstream. Where upstream crashes, we count a plain init container that
+// is gone as changed, take a container that is gone to ask for no CPU, and skip a volume that
+// became memory. We lose no name that is out of order.
 import type { Pod } from '@gardener-inplace/api';
 import type { Library } from './libraries.js';
 

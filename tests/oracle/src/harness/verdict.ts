@@ -1,7 +1,7 @@
 /** What came of one comparison. */
 export type Verdict =
   | { readonly kind: 'same'; readonly about: string; readonly answer: string }
-  /** Another answer for a reason that the README gives under this mark. */
+  /** Another answer for the reason that an `explanations.ts` gives this mark. */
   | { readonly kind: 'explained'; readonly about: string; readonly mark: string }
   /** Another answer that nobody has a reason for. */
   | {

@@ -1,3 +1,14 @@
+// The known differences from the API server. In these, only one side may allow a request:
+// - Upstream refuses a field that we do not check.
+// - We keep a stored nodeCIDRMaskSize or kubelet section, as a patch does. Upstream takes its own
+//   fresh default for a forbidden change when the object is replaced.
+// - With maxPods below 1, upstream's mask size overflows, and we derive none.
+// - Upstream checks a Shoot against the profile after `1000m` became `1`. We see no change.
+// - Upstream skips the profile if only a redundant setting was added. We check it.
+// - Upstream accepts the quantity `Mi`. We refuse it.
+// - Upstream crashes on capabilities without a machine type or an image. We skip those of that
+//   pool.
+// In the others, both refuse, but in another step or with other errors.
 import { crashesUpstream, explainDifference } from '../validation/explanations.js';
 import { listAt, type Json } from '../validation/json.js';
 import { isAboutEncryption, isInScope, written, type Complaint } from '../validation/scope.js';
@@ -120,7 +131,7 @@ function explainStructure({ request, ours, theirs }: Difference): string | undef
   return agree ? 'both refuse, we already for the structure' : undefined;
 }
 
-/** Why two answers differ, in the words of the README; undefined if no reason is known. */
+/** Why two answers differ; undefined if no reason is known. */
 export function explainRefusal(difference: Difference): string | undefined {
   const { ours, theirs, errorsIfChanged } = difference;
   if (ours.step === 'structure') return explainStructure(difference);

@@ -1,3 +1,9 @@
+// The known differences from upstream's validation:
+// - Where upstream crashes, we refuse the Shoot.
+// - We let the features of an unknown minor pass, and swap without the gate NodeSwap, so that a
+//   newer Gardener is not blocked.
+// - We allow an unchanged cloudProfileName, as the whole server does.
+// - Upstream stops at a missing Kubernetes version, and we report the rest too.
 import { parseVersion } from '@gardener-inplace/api';
 import { listAt, objectAt, type Json } from './json.js';
 import type { Complaint } from './scope.js';
