@@ -7,6 +7,7 @@
 //
 // The workflow holds no npm token: npm exchanges its ID token for the right to publish. That needs
 // npm 11.5.1, Node 22.14 and a runner hosted by GitHub. Provenance needs a public repository.
+// A package's first version is published by hand, so it has no provenance.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -4,7 +4,8 @@
 // It needs micromamba, to fetch Helm. As root it installs buildah and docker-registry with apt-get;
 // otherwise install them first. Without root, buildah needs a range in /etc/subuid, and Linux 5.13
 // or fuse-overlayfs. With --all it uses up to 5.6 GB of disk (the highest reading of `df`, once a
-// second). Building the control plane leaves another 5 GB in Go's caches.
+// second). Building the control plane leaves another 5 GB in Go's caches. It has passed with
+// buildah 1.28, and with the 1.33.7 of GitHub's runners.
 //
 // It leaves these untested:
 // - the real npm registry: GitHub's ID tokens, trusted publishing and provenance
@@ -12,6 +13,7 @@
 // - the Helm of GitHub's runners, and buildah's default isolation (this uses Helm 4 and `chroot`)
 // - signing and storing the provenance of the image and the chart, and attesting the SBOM
 // - building on the real base image or with Docker, and running the image on arm64
+// - what the Dockerfile says about BuildKit, which comes from BuildKit's source
 // - `pnpm audit` and Dependabot, which may not support our version of pnpm yet
 import { parseArgs } from 'node:util';
 import { build } from '../stages/build.mjs';

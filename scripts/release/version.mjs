@@ -2,6 +2,7 @@
 // the version of the programs.
 //
 // The plugin inlines our other packages, so it gets a patch whenever one of them is released.
+// Merge nothing else until the release is published, because the changelogs would not mention it.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { inlinedIn } from '../packages/inlined.mjs';
 import { findPnpm, published } from '../packages/pack.mjs';

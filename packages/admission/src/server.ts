@@ -22,8 +22,8 @@ import { createMemoryBudget, MemoryShare } from './memory.js';
 /** The routes that `startAdmissionServer` serves, its address and certificate, and its limits. */
 export interface AdmissionServerOptions {
   /**
-   * By path, for example `/validate/shoots`. A route takes the parsed JSON body, and returns `{
-   * code, body }` or a promise of it. `reviewRoute` makes one from a handler.
+   * By path, for example `/validate/shoots`. A route takes the parsed JSON body, and returns
+   * `{ code, body }` or a promise of it. `reviewRoute` makes one from a handler.
    */
   readonly routes: Readonly<Record<string, Route>>;
   /** Files with the serving certificate and its key. Default: plain HTTP on loopback. */

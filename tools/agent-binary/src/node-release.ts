@@ -25,9 +25,9 @@ export const sha256 = (content: string | Uint8Array): string =>
   createHash('sha256').update(content).digest('hex');
 
 /**
- * Unpacks Node below `folder` and resolves to its directory. The npm package repackages the release
- * of nodejs.org, so that a build needs no other host. The builds of Debian and conda-forge need
- * shared libraries that a node does not have.
+ * Unpacks Node below `folder` and resolves to its directory. It comes from npm, so that a build
+ * needs no other host. In that package, a third party repackages the release of nodejs.org. The
+ * builds of Debian and conda-forge need shared libraries that a node does not have.
  */
 export async function downloadNode(folder: string, target = platform): Promise<string> {
   if (checksums[target] === undefined) {

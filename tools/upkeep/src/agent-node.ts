@@ -1,3 +1,5 @@
+// Watches and raises the Node inside the agent's executable. The check cannot tell a security
+// release from any other, so it reports every newer release of the pinned major.
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

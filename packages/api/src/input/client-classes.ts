@@ -1,5 +1,6 @@
 // Notices when @kubernetes/client-node has dropped a field that we need. Its typed API copies only
 // the fields that its classes were generated with, so an older client silently drops newer fields.
+// That affects every read and list, also an informer's first list. Watch events keep all fields.
 
 type Fields = readonly { readonly name: string }[];
 
