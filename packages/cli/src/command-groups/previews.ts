@@ -12,7 +12,8 @@ export const previewCommands: CommandGroup = {
       summary: 'check manifests before they are created or updated',
       about: [
         'Checks field names and types, versions, pools, images, kubelet settings and rotations. Needs no cluster. Add --old to check an update. A Shoot needs its CloudProfile, in the same files or from --cloudprofile, unless the update changes nothing that a profile offers.',
-        "Gardener's defaults are filled in first. Incomplete versions get the values that Gardener would choose today, so pass the stored Shoot as --old if you have it. An existing pool keeps its image if the manifest leaves it out. Fields from Gardener 1.113 on are known. An unknown field passes only if the old Shoot has the same value.",
+        "Gardener's defaults are filled in first. Incomplete versions get the values that Gardener would choose today, so pass the stored Shoot as --old if you have it. The manifest is then merged into it, as in impact. An existing pool keeps its image if the manifest leaves it out.",
+        'The plugin knows the fields of Gardener from 1.113 up to the supported version. A feature gate that the Kubernetes version lacks counts as an unknown field. An unknown field passes only if the old Shoot has the same value.',
         'If the files also contain nodes and pods, an InPlacePool is checked against them.',
       ],
       flags: ['filename', 'recursive', 'old', 'namespace', ...ruleFlags],
@@ -71,7 +72,7 @@ export const shootCommands: CommandGroup = {
       summary: 'show what a change of Shoots or a CloudProfile does to each pool',
       about: [
         'With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read. Labels, annotations other than operations, and settings of the control plane and add-ons are not compared.',
-        'A manifest is merged into the stored Shoot as by kubectl apply, also if --old is the output of kubectl get. An edited copy of that output is not merged, if it keeps its last-applied-configuration annotation.',
+        'With -f, or if --old is the output of kubectl get, your manifest is merged into the stored Shoot as by kubectl apply. To check a kubectl replace, pass an edited copy of that output as --new, and keep its last-applied-configuration annotation. Such a copy is not merged.',
         'For a CloudProfile, the answer covers every Shoot that uses it: those of the garden, or those of the files and --shoots.',
         'For a pull request, pass the folders of its two branches. -o markdown prints a comment.',
       ],

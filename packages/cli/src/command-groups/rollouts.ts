@@ -139,7 +139,8 @@ export const steeringCommands: CommandGroup = {
       about: [
         "In a manual pool of a Shoot, no node is updated until it is selected. This command drains each node and then selects it. It starts no update while --max-unavailable nodes are unavailable for any reason. It needs access to the Shoot's cluster only.",
         'That cluster does not show whether a pool is manual, so check the Shoot first. Gardener updates an automatic pool regardless of roll.',
-        'After Ctrl-C, drains are canceled and their nodes uncordoned, and running updates finish. Run the command again to continue with the same policy. A flag changes one setting of that policy, and --policy replaces it. A new rollout does not reuse it.',
+        'After Ctrl-C, drains are canceled and their nodes uncordoned, and running updates finish. Run the command again to continue with the same policy. A flag changes one setting of that policy, and --policy replaces it. Once a rollout is complete, its policy is not reused.',
+        'After a crash, the next run continues an unfinished drain, even outside the window. If several processes roll one pool, each follows only its own policy.',
         'If requests to the API server fail, roll retries for ten minutes, or for two at its start. In that time, you can renew an expired kubeconfig. A wrong address or login at the start fails at once, unless you pass --follow.',
         'An InPlacePool needs no roll, because its controller selects the nodes.',
       ],
@@ -169,7 +170,8 @@ export const steeringCommands: CommandGroup = {
       positionals: 'NODE…',
       summary: 'start the update of nodes in a manual pool',
       about: [
-        'In a manual pool, a node that needs an update waits until you select it. Without Gardener, selected nodes take turns, by default one at a time. In a Shoot, they are all drained and updated at the same time; to update a few at a time, use roll. Windows and canaries do not apply. Nodes that are already selected stay unchanged.',
+        'In a manual pool, a node that needs an update waits until you select it. Without Gardener, selected nodes take turns, by default one at a time. In a Shoot, they are all drained and updated at the same time; to update a few at a time, use roll. Nodes that are already selected stay unchanged.',
+        'Windows and canaries do not apply to a node that you select. If roll is running, it skips the checks before that node, and calls the hooks before it although the drain has begun. The checks after the node still run.',
       ],
       flags: [...clusterFlags, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
       flagHelp: { all: 'select every node that waits for an update in a manual pool' },
@@ -183,7 +185,7 @@ export const steeringCommands: CommandGroup = {
       summary: 'have an InPlacePool update nodes that are up to date',
       about: [
         "The pool treats the node as outdated, once: it drains the node, runs its commands, and reboots it unless the pool has reboot: Never. The pool's maxUnavailable, window, checks and hooks apply, and status shows what the request waits for.",
-        'A request waits while the pool is paused. It also waits while the node is cordoned, not Ready, a canary that is still needed, or unhealthy since its last update. In a manual pool, select the node too. The node does not become a canary, and a stopped rollout stays stopped.',
+        'A request waits while the pool is paused, or stopped by a failing application. It also waits while the node is not Ready, a canary that is still needed, or unhealthy since its last update. By default, it waits for a cordoned node too. In a manual pool, select the node too. The node does not become a canary, and a stopped rollout stays stopped.',
       ],
       flags: [...clusterFlags, 'pool', 'reason', 'undo', 'yes', 'dry-run', 'exit-code'],
       flagHelp: {

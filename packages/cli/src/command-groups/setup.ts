@@ -112,9 +112,9 @@ export const otherCommands: CommandGroup = {
       ignoresExtraArguments: true,
       summary: 'show help for a command',
       about: [
-        'Flags work as in kubectl, before or after the command. A command that needs no cluster ignores connection flags before its name, so a shell alias may contain them. --dry-run alone means --dry-run=client.',
+        'Flags work as in kubectl, before or after the command. A command that needs no cluster ignores connection flags before its name, so a shell alias may contain them. --dry-run alone means --dry-run=client. The output is never colored.',
         'You can write names as kubectl prints them, such as node/NAME or inplacepool/NAME. machine/NAME means the node of that Machine, and machinedeployment/NAME or machineset/NAME means the whole pool. A plain name that fits both a pool and a node means the pool. NAMESPACE/POOL sets the namespace for all arguments, except in roll and set-aside.',
-        'A flag that reads objects takes files, folders, or - for stdin, separated by commas. Files contain JSON or YAML, with any number of documents and Lists. If an object is in two files, the first copy counts, but validate checks both. Render Helm charts and kustomizations first. YAML is read as by kubectl, so yes and no are booleans, but a repeated key is an error.',
+        'A flag that reads objects takes files, folders, or - for stdin, separated by commas. Files contain JSON or YAML, with any number of documents and Lists. If an object is in two files, the first copy counts, but validate checks both. Two different copies of the Shoot in question are an error. Render Helm charts and kustomizations first. YAML is read as by kubectl, so yes and no are booleans, but a repeated key is an error.',
       ],
       flags: ['markdown'],
       example: 'kubectl inplace help select',

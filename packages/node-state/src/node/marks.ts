@@ -118,7 +118,8 @@ export const labelsOf = (node: Node): StringMap => node.metadata?.labels ?? noLa
 /**
  * Returns the `InPlaceUpdate` condition that counts. There may be several: Gardener's manual
  * retries a failed update by appending one with the reason `ReadyForUpdate`, which then counts in
- * place of the failure.
+ * place of the failure. After such a retry, `kubectl inplace status` can show `Failed` until the
+ * node reports its new result.
  *
  * @source gardener v1.155, docs/usage/shoot-operations/shoot_updates.md
  */
