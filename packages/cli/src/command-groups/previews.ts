@@ -71,7 +71,7 @@ export const shootCommands: CommandGroup = {
       positionals: '[SHOOT|PROFILE]',
       summary: 'show what a change of Shoots or a CloudProfile does to each pool',
       about: [
-        'With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read. Labels, annotations other than operations, and settings of the control plane and add-ons are not compared.',
+        'With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read. Labels, annotations other than operations, and settings of the control plane and add-ons are not compared. An operation in the maintenance annotation counts in the table, although it waits for the next window.',
         'With -f, or if --old is the output of kubectl get, your manifest is merged into the stored Shoot as by kubectl apply. To check a kubectl replace, pass an edited copy of that output as --new, and keep its last-applied-configuration annotation. Such a copy is not merged.',
         'For a CloudProfile, the answer covers every Shoot that uses it: those of the garden, or those of the files and --shoots.',
         'For a pull request, pass the folders of its two branches. -o markdown prints a comment.',
