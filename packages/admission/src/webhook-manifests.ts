@@ -67,7 +67,7 @@ export interface WebhookManifestOptions {
   readonly apiServer?: string;
   /**
    * Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512.
-   * Default: 512.
+   * Below 256, Node.js leaves too little room for a burst of large requests. Default: 512.
    */
   readonly memoryMebibytes?: number;
 }

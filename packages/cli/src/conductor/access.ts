@@ -17,6 +17,7 @@ export const clusterRules: readonly AccessRule[] = [
 export const optionalRules: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['persistentvolumes'], verbs: ['list', 'watch'] },
   { apiGroups: ['resource.k8s.io'], resources: ['resourceslices'], verbs: ['list', 'watch'] },
+  // An eviction names no node, so neither RBAC nor an admission policy can limit this to the pool.
   { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] },
 ];
 

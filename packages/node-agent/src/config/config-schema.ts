@@ -115,7 +115,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   tokens: {
     type: 'array',
     description:
-      "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. These are refreshed every hour, and Gardener's every `syncPeriod`, which is 12 hours. Default: none.",
+      "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. The agent refreshes all tokens every `syncPeriod` of that file, which Gardener sets to 12 hours. If you list any here, it refreshes them at least every hour. Default: none.",
     // A user may paste the tokens themselves here, so errors must not quote the value.
     writeOnly: true,
     // Further keys have always been ignored here, and refusing them would stop an agent after its

@@ -64,7 +64,10 @@ function toCanonicalJson(value: unknown): string {
   return `{${fields.join(',')}}`;
 }
 
-/** Returns the hash of a deployment's current template. */
+/**
+ * Returns the hash of a deployment's current template. It differs from machine-controller-manager's
+ * hash, so a new set does not adopt the machines which that program created.
+ */
 export function templateHashOf({ spec, status }: MachineDeployment): string {
   return safeHash(formatTemplateIdentity(spec.template) + (status?.collisionCount ?? ''));
 }
