@@ -70,8 +70,8 @@ export const marks = {
   forceDrain: 'force-drain',
   /**
    * Machine or Node annotation, set by you or Gardener. `now` keeps a machine for inspection at
-   * once, and `when-failed` once it fails. The controller sets `auto-preserved`. `false` ends and
-   * forbids that. The Node's value wins.
+   * once, and `when-failed` once it fails. The controller sets `auto-preserved`. `false` ends the
+   * preservation and prevents a new one. The Node's value takes precedence.
    */
   preserve: 'node.machine.sapcloud.io/preserve',
   /**

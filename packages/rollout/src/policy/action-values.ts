@@ -60,7 +60,7 @@ export const hookList = actionList('Hook', {
     type: 'object',
     title: 'an object such as { text: $(TEXT) }',
     description:
-      'The JSON to send. Variables are replaced in its strings. Below keys that chats display, such as `text` or `blocks`, mentions and links in their values are disabled.',
+      'The JSON to send. Variables are replaced in its strings. Under keys that chats display, such as `text` or `blocks`, the value of a variable cannot mention anyone or hide a link behind a label.',
   },
 });
 

@@ -60,7 +60,7 @@ export const scheduleKeys = {
   },
   expectedNodeDuration: {
     value: duration,
-    help: 'Assumed time to update one node, until an update has been measured. Then the longest of the last five updates counts, and long grace periods of pods are added. It does not include `loadBalancerDelay`. Changing either field discards the measurements.',
+    help: 'Assumed time to update one node, until an update has been measured. After that, the longest of the last five updates is assumed. Long grace periods of pods are added. This field does not include `loadBalancerDelay`. Changing either field discards the measurements.',
     default: '10m',
     ignoredBy: userChooses,
   },
@@ -72,7 +72,7 @@ export const scheduleKeys = {
   },
   soak: {
     value: duration,
-    help: 'How long the updated canaries must stay healthy before other nodes are updated. It starts again when a canary has been unhealthy or cordoned, or when a check fails or has no answer for five minutes. A changed value counts from the start of the soak, and also applies to later canaries of the rollout.',
+    help: 'How long the updated canaries must stay healthy before other nodes are updated. It starts again when a canary has been unhealthy or cordoned, or when a check fails, or after five minutes without an answer to a check. A changed value counts from the start of the soak, and also applies to later canaries of the rollout.',
     default: '0s',
     otherwise: 'one minute if `canary` is above zero, otherwise no soak',
     ignoredBy: userChooses,
@@ -91,13 +91,13 @@ export const scheduleKeys = {
   },
   waitForPods: {
     value: flag,
-    help: 'Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping. Pods of Jobs, and pods that a scale-down has removed, are not waited for. If the controller cannot read a workload as a ReplicaSet or StatefulSet, it waits at most an hour for missing pods. With this field, a wave has at most 100 nodes.',
+    help: 'Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping. Pods of Jobs, and pods that a scale-down has removed, are not waited for. The controller recognizes a scale-down only in a ReplicaSet or StatefulSet that it may read. For other workloads, it waits at most an hour for missing pods. With this field, a wave has at most 100 nodes.',
     default: false,
     ignoredBy: userChooses,
   },
   podHoldTimeout: {
     value: duration,
-    help: "The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. A node that waits for a job counts against `maxUnavailable`. Nodes that wait for services share one wait, or one per zone with `order: zone-by-zone`. With `0s`, no pod is waited for. A Shoot's automatic pool never waits for a pod only because it has no controller, and respects the annotations of the cluster autoscaler and Karpenter only if this field is set.",
+    help: "The longest wait for pods with a do-not-disturb annotation or without a controller. With `0s`, no pod is waited for. A node with a job is tainted when its turn comes. The wait begins then, and the node counts against `maxUnavailable`. For other pods, the wait begins when no other node can be updated. Their nodes all wait at the same time, or one zone after another with `order: zone-by-zone`. A Shoot's automatic pool waits only for annotated pods. There, the annotations of the cluster autoscaler and Karpenter count only if you set this field.",
     default: '1h',
     otherwise: 'no limit, but one hour for an annotated service that has a controller',
     ignoredBy: userChooses,
@@ -133,7 +133,7 @@ export const scheduleKeys = {
         'a namespace such as shop, or a prefix such as prod-*',
       ),
     ),
-    help: 'The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. Other workloads restart no soak, and `waitForPods` ignores them. The checks of the node itself, which include DaemonSet pods and static pods, and PodDisruptionBudgets, apply regardless.',
+    help: 'The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. Other workloads do not restart a soak, and `waitForPods` ignores them. PodDisruptionBudgets still apply in every namespace. So do the checks of the node itself, which include DaemonSet pods and static pods.',
     otherwise: 'all namespaces',
     agentLevel: 2,
   },
@@ -154,14 +154,14 @@ export const policyKeys = {
   ...scheduleKeys,
   order: {
     value: orComparator(enumValue('zone-balanced', 'zone-by-zone', 'oldest', 'fewest-pods')),
-    help: 'Order in which nodes are updated. Within a zone, which is the label `topology.kubernetes.io/zone`, the oldest node goes first. `zone-by-zone` takes the zones alphabetically, and leaves a zone only when each of its nodes is updated, failed or held. In an InPlacePool, hosts that asked for the update earlier go first. Names break ties.',
+    help: 'Order in which nodes are updated. Within a zone, which is the label `topology.kubernetes.io/zone`, the oldest node goes first. `zone-by-zone` takes the zones alphabetically, and leaves a zone only when each of its nodes is updated, failed or held. To finish one rack at a time, use the racks as zones. In an InPlacePool, hosts that asked for the update earlier go first. Names break ties.',
     default: 'zone-balanced',
     isResolved: true,
     ignoredBy: userChooses,
   },
   maxUnavailable: {
     value: share,
-    help: "Maximum number of the pool's nodes that are unavailable at once, for any reason. A node that still has a startup taint counts, as does one that disappeared during its update. In a Shoot, this field or `order: zone-by-zone` replaces the limits of the single MachineDeployments with one for the pool. Nodes that you select keep to `manualMaximumParallel` instead.",
+    help: "Maximum number of the pool's nodes that are unavailable at once, for any reason. That includes a node that still has a startup taint, or that disappeared during its update. Nodes that you select obey `manualMaximumParallel` instead. In a Shoot, each MachineDeployment has its own limit. If you set this field or `order: zone-by-zone`, only one limit for the whole pool applies.",
     otherwise: 'what each MachineDeployment allows, or 1 under `roll` and without Gardener',
   },
   maxUnavailablePer: {
@@ -247,7 +247,7 @@ export const policyKeys = {
   },
   loadBalancerDelay: {
     value: duration,
-    help: 'How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no label and does not wait. Neither does a node that is not `Ready` or whose drain is forced. The drain timeout starts after the delay. `0s` sets no label.',
+    help: 'How long a cordoned node waits for its load balancers to drop it. The evictions and the drain timeout start after this delay. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. A node gets no label and does not wait if it is not `Ready`, if you force its drain, or if no other node can take traffic. `0s` sets no label.',
     default: '0s',
     otherwise: 'no delay',
     agentLevel: 2,
