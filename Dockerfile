@@ -44,6 +44,7 @@ LABEL org.opencontainers.image.title="gardener-inplace" \
 COPY --from=build /app /app
 COPY LICENSE /app/
 ENV PATH=/app/bin:$PATH
+# By default, a container runs without root and writes no files.
 USER 65532:65532
 ENTRYPOINT []
 CMD ["gardener-inplace-controller", "--help"]

@@ -1,6 +1,8 @@
 # Upgrades a kubeadm cluster on Debian or Ubuntu, with the packages of pkgs.k8s.io: first the
 # control plane, then the workers. Back up etcd first. For the next upgrade, change
 # kubernetesVersion in both pools, by at most one minor.
+# The repository must be in /etc/apt/sources.list.d/kubernetes.list. The tests run this file on a
+# cluster, except for the download of the apt key and of images.
 apiVersion: inplace.gardener.cloud/v1alpha1
 kind: InPlacePool
 metadata:

@@ -44,8 +44,8 @@ export interface InPlacePoolSpec {
   readonly target?: string;
   /**
    * The kubelet version after the update, such as `1.34.3`. Turns on version skew checks. Commands
-   * get it in `KUBERNETES_VERSION`. An update succeeds only once the Node shows this version. A
-   * node that joins with a later patch counts as up to date.
+   * get it in `KUBERNETES_VERSION`. An update succeeds only once the Node shows this version. After
+   * the pool has reached it, a node that joins with a later patch counts as up to date.
    */
   readonly kubernetesVersion?: string;
   /**
@@ -62,9 +62,9 @@ export interface InPlacePoolSpec {
   readonly prepare?: readonly string[];
   /**
    * Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is
-   * `Always` or `IfRequired`. A retry runs it again, even if you have finished the update by hand.
-   * Afterward all file systems are synced, so a network mount that hangs can make it time out. It
-   * is not stopped if the node is uncordoned meanwhile.
+   * `Always` or `IfRequired`. If it has failed, a retry runs it again, even if you have finished
+   * the update by hand. When it ends, all file systems are synced, so a network mount that hangs
+   * can make it time out. It is not stopped if the node is uncordoned meanwhile.
    */
   readonly apply?: readonly string[];
   /**

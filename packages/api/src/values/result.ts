@@ -2,7 +2,7 @@
 
 /**
  * A value or an error. Invalid input is returned as an error and not thrown, since it usually comes
- * from a manifest.
+ * from a manifest. TypeScript narrows a result by `ok` only with `strictNullChecks` or `strict`.
  *
  * ```ts
  * const version = parseVersion('1.31.2');

@@ -139,7 +139,10 @@ async function runCommand(
   return undefined;
 }
 
-/** The command reboots by itself, so this is the last chance to look. */
+/**
+ * The command reboots by itself, so this is the last chance to look. For the same reason, the agent
+ * cannot ask the controller before a control plane node reboots, as it does in an InPlacePool.
+ */
 async function hasLostOrder({
   ports,
   settings: { timeouts },

@@ -224,7 +224,10 @@ function preferWorkers(
   return canWorkerStart ? workers : waiting;
 }
 
-/** Whether this is the only control plane node, and the workers of its pool go first. */
+/**
+ * Whether this is the only control plane node, and the workers of its pool go first. A version that
+ * breaks this node also takes down the API server, which is needed for the repair.
+ */
 export function goesAfterWorkers({ controlPlane }: StartContext, name: string): boolean {
   return controlPlane?.get(name)?.goesLast === true;
 }

@@ -1,5 +1,6 @@
 // Decides whether a node's agent is new enough for what an InPlacePool asks of it. An agent states
-// its level in its host report, and each feature of a pool needs a certain level.
+// its level in its host report, and each feature of a pool needs a certain level. An agent that is
+// rolled back while the pool uses a feature that it lacks can leave a stale report for six hours.
 import type { InPlacePoolSpec, Node } from '@gardener-inplace/api';
 import { replaceVariables, scriptIndex } from '@gardener-inplace/api/internal';
 import { hostReportOf } from '@gardener-inplace/node-state/agent';
