@@ -25,7 +25,6 @@ updates:
     ignore:
       - dependency-name: '@changesets/cli'
         update-types: [version-update:semver-major]
-      # Version 2 does not load on Node.js 20.
       - dependency-name: '@kubernetes/client-node'
         update-types: [version-update:semver-major]
       - dependency-name: '@types/node'
