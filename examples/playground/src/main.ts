@@ -8,6 +8,7 @@ import { startPlayground } from './playground.js';
 const usage = `usage: npm run playground -- [--in-place-pool] [--nodes-only] [--no-controller]
 
 Runs a simulated cluster with a pending update until you press Ctrl-C.
+Its pods have no logs or Events.
   --in-place-pool  run four hosts in an InPlacePool, instead of a Gardener Shoot
   --nodes-only     hide Gardener's objects from kubectl, as in a Shoot's own cluster
   --no-controller  leave the pending update to a controller of your own`;

@@ -1,6 +1,7 @@
 // The table of the gates about the policy and about the health of updated nodes. A row is a gate,
 // and a column is a purpose for which the planner asks, such as starting the next node. A cell says
-// whether that gate applies to that purpose.
+// whether that gate applies to that purpose. Write a gate about the policy in policy.ts, one about
+// updated nodes in health.ts, and one about the soak or the trial in ../proof/blockers.ts.
 //
 // In a forecast, these gates see only some of the nodes, and do not hold back a node that a user
 // has selected. If that would make the forecast wrong for a new gate, use `nodeGates` or

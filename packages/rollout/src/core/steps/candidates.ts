@@ -55,7 +55,8 @@ function planUpToDateNode(rollout: UpdateContext, member: RolloutNode): Decision
 
 /**
  * Lets the autoscaler remove a node in the phase `Idle` again. machine-controller-manager protects
- * updated nodes too, so a rollout that we take over from it leaves such annotations behind.
+ * updated nodes too, until the pool's whole zone is updated. So a rollout that we take over from it
+ * leaves such annotations behind.
  */
 function endAutoscalerProtection(
   rollout: UpdateContext,

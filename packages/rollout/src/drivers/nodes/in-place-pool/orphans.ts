@@ -1,4 +1,6 @@
 // Cleans up the nodes of InPlacePools that were deleted. No plan of a pool covers them any more.
+// A pool has no finalizer, because the controller may write only its status.
+//
 // A user's hold stays. So does the annotation of a node that is unhealthy since its update, which a
 // new pool reads and `kubectl inplace release --failed` removes.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
