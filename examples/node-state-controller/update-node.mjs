@@ -131,10 +131,11 @@ export async function updateNode(name, wanted, install) {
         break;
       case 'Ready':
       case 'Updating':
-        if (!marks.cordoned && outcome === undefined)
+        if (!marks.cordoned && outcome === undefined) {
           await tell('update-failed', 'someone has uncordoned it');
-        else if (phase === 'Ready') await tell('attempt-started');
-        else {
+        } else if (phase === 'Ready') {
+          await tell('attempt-started');
+        } else {
           // Do the work once, and repeat only the report.
           outcome ??= install(target).then(() => undefined, String);
           const failure = await outcome;
