@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { controlPlanes } from './control-plane.js';
 import { type Kind, kinds } from './kinds.js';
@@ -39,8 +40,16 @@ it('the manual lists exactly the differences that the stories show', () => {
   const shownByStops = stops.flatMap(({ steps }) =>
     steps.flatMap(([, , , others = {}]) => Object.keys(others)),
   );
-  expect(new Set([...shown, ...shownByStops])).toEqual(new Set(Object.keys(differences)));
+  const listed = Object.keys(differences).filter((name) => !differences[name]!.shownBy);
+  expect(new Set([...shown, ...shownByStops])).toEqual(new Set(listed));
   expect(everyKind).toEqual(
     expect.arrayContaining(Object.values(differences).flatMap((each) => each.kinds)),
   );
+});
+
+it('a difference that no story shows names a file that exists', () => {
+  const files = Object.values(differences).flatMap(({ shownBy }) => shownBy ?? []);
+  const root = new URL('../../../../', import.meta.url);
+  expect(files).not.toEqual([]);
+  expect(files.filter((file) => !existsSync(new URL(file, root)))).toEqual([]);
 });

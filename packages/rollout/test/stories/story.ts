@@ -8,11 +8,12 @@ import type { Rollout } from './world.js';
 
 /**
  * The intended differences between kinds of pool, by name. `npm run generate` writes them into
- * docs/maintainers/kinds-of-pool.md.
+ * docs/reference/kinds-of-pool.md. One that no story can show has `shownBy`: the file, from the
+ * root of the repository, with its test or its rule.
  */
 export const differences = JSON.parse(
   readFileSync(new URL('differences.json', import.meta.url), 'utf8'),
-) as Readonly<Record<string, { readonly kinds: readonly Kind[] }>>;
+) as Readonly<Record<string, { readonly kinds: readonly Kind[]; readonly shownBy?: string }>>;
 
 /**
  * Something happens, and then the rollout runs until it has nothing left to do. Each update takes

@@ -1,32 +1,48 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { blocks, codeList, page, prose, table } from '../markdown.js';
+import { blocks, page, prose, table } from '../markdown.js';
 import { type Generated, root } from '../output.js';
 
-/**
- * The stories beside this file fail unless each row is true, and every difference that they show
- * has a row.
- */
+/** The stories beside this file fail unless every difference that they show has a true row. */
 const differencesFile = 'packages/rollout/test/stories/differences.json';
 
+/** What users call each kind, by its name in the stories. The table follows this order. */
+const names = {
+  conductor: '`roll`',
+  'selecting conductor': '`roll` without permission to evict',
+  Machines: "a Shoot's pool under the controller",
+  'manual Machines': "a Shoot's manual pool under the controller",
+  InPlacePool: 'an InPlacePool',
+  'manual InPlacePool': 'a manual InPlacePool',
+  planNodes: '`runNodeRollout`',
+};
+
+type Kind = keyof typeof names;
+
 interface Difference {
-  readonly kinds: readonly string[];
+  readonly kinds: readonly Kind[];
   readonly what: string;
   readonly why: string;
 }
 
-/** By their names in the stories. */
-const meanings = {
-  InPlacePool: 'An InPlacePool, in a cluster without Gardener.',
-  'manual InPlacePool': 'An InPlacePool in which you select each node.',
-  Machines: "A Shoot's pool under this project's controller.",
-  'manual Machines':
-    "A Shoot's pool under this project's controller, in which you select each node.",
-  conductor: "A Shoot's manual pool under `kubectl inplace roll`.",
-  'selecting conductor':
-    "A Shoot's manual pool in which `roll` only selects nodes, and leaves the drain to Gardener.",
-  planNodes: 'A pool under `runNodeRollout`, or under your own controller that calls `planNodes`.',
+/** The name of the second kind of each pair is left out beside the first, which includes it. */
+const includes: Readonly<Partial<Record<Kind, Kind>>> = {
+  conductor: 'selecting conductor',
+  Machines: 'manual Machines',
+  InPlacePool: 'manual InPlacePool',
 };
+
+function describeKinds(kinds: readonly Kind[]): string {
+  const included = kinds.map((kind) => includes[kind]);
+  const list = kinds
+    .filter((kind) => !included.includes(kind))
+    .map((kind) => names[kind])
+    .join(', and ');
+  return list.charAt(0).toUpperCase() + list.slice(1);
+}
+
+const rank = ({ kinds }: Difference): number =>
+  Object.keys(names).findIndex((kind) => kind === kinds[0]);
 
 export function kindsOfPool(): Generated {
   const differences = Object.values(
@@ -35,24 +51,16 @@ export function kindsOfPool(): Generated {
     >,
   );
   const lines = blocks(
-    ['# Kinds of pool'],
-    prose(`One planner rolls out every [kind of pool](../how-it-works.md#kinds-of-pool), so a rule normally holds for all kinds. This
-      page lists the intended exceptions, for maintainers who change the planner. The traits that the planner reads for each kind
-      stand side by side in [\`kinds.ts\`](../../packages/rollout/src/core/kinds.ts).
-
-      The tests in \`packages/rollout/test/stories\` run the same scenarios against each kind. They fail if a difference is missing from
-      [\`differences.json\`](../../${differencesFile}), or if no scenario shows a listed difference. To add a difference, edit that file and run
-      \`npm run generate\`.`),
-    ['## Names in the tests'],
+    ['# Differences between kinds of pool'],
+    prose(`What the manual says about "the controller" holds for every [kind of pool](../how-it-works.md#kinds-of-pool) that
+      this project rolls out, with the exceptions below. \`roll\` is \`kubectl inplace roll\`. A Shoot's pool that Gardener
+      rolls out by itself follows [Gardener's rules](../gardener/shoots.md#what-applies-to-a-shoot).`),
     table(
-      ['Name', 'Kind of pool'],
-      Object.entries(meanings).map(([name, meaning]) => [`\`${name}\``, meaning]),
-    ),
-    ['## Differences'],
-    table(
-      ['Kinds', 'What differs', 'Why'],
-      differences.map(({ kinds, what, why }) => [codeList(kinds), what, why]),
+      ['Kind of pool', 'What differs', 'Why'],
+      differences
+        .toSorted((a, b) => rank(a) - rank(b))
+        .map(({ kinds, what, why }) => [describeKinds(kinds), what, why]),
     ),
   );
-  return { outputs: [page('docs/maintainers/kinds-of-pool.md', differencesFile, lines)] };
+  return { outputs: [page('docs/reference/kinds-of-pool.md', differencesFile, lines)] };
 }
