@@ -40,7 +40,7 @@ spec:
                   maxLength: 63
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
             spec:
-              description: The nodes to update, and the commands that update them. Commands are a program and its arguments, run as root without a shell. Every node can read the spec, so it must hold no secrets.
+              description: The nodes to update, and the commands that update them. Commands are a program and its arguments, run as root without a shell. They get the environment of the node agent's systemd unit, and `TARGET`, `KUBERNETES_VERSION`, `NODE_NAME` and `POOL`. Write `"$TARGET"` in a script, and `$(TARGET)` in an ordinary argument. Node agents notice a change within 40 seconds. Every node can read the spec, so it must hold no secrets.
               type: object
               properties:
                 nodeSelector:
@@ -99,12 +99,12 @@ spec:
                   maxLength: 1024
                   pattern: ^[^\x00]*$
                 kubernetesVersion:
-                  description: The kubelet version after the update, such as `1.34.3`. Turns on version skew checks. Commands get it in `KUBERNETES_VERSION`.
+                  description: The kubelet version after the update, such as `1.34.3`. Turns on version skew checks. Commands get it in `KUBERNETES_VERSION`. An update succeeds only once the Node shows this version. After the pool has reached it, a node that joins with a later patch counts as up to date.
                   type: string
                   maxLength: 64
                   pattern: ^v?(0|[1-9]\d{0,3})(\.(0|[1-9]\d{0,3})){2}(-[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
                 upToDate:
-                  description: Command that checks whether the node is up to date. Exit code 0 means yes, 1 no, and any other an error. It must change nothing.
+                  description: Command that checks whether the node is up to date. Exit code 0 means yes, 1 no, and any other an error. It must change nothing, and end within two minutes.
                   type: array
                   items:
                     type: string
@@ -116,7 +116,7 @@ spec:
                     - rule: size(self) == 0 || self[0] != ''
                       message: must start with a program
                 prepare:
-                  description: Command that downloads what the update needs while the node is in service. It does not wait for the maintenance window, so it can run days before the drain. It must be safe to repeat.
+                  description: Command that downloads what the update needs while the node is in service. It does not wait for the maintenance window, so it can run days before the drain. It must be safe to repeat. If it fails, the node stays in service and the command is repeated. While it fails on the canary, or on three nodes, no further node runs it.
                   type: array
                   items:
                     type: string
@@ -128,7 +128,7 @@ spec:
                     - rule: size(self) == 0 || self[0] != ''
                       message: must start with a program
                 apply:
-                  description: Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`.
+                  description: Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`. If it has failed, a retry runs it again, even if you have finished the update by hand. When it ends, all file systems are synced, so a network mount that hangs can make it time out. It is not stopped if the node is uncordoned meanwhile.
                   type: array
                   items:
                     type: string
@@ -164,7 +164,7 @@ spec:
                   description: "If true, no further update starts. Updates that have begun still finish. Default: false."
                   type: boolean
                 after:
-                  description: Names of the pools that are updated first. This pool starts no update until those pools are complete.
+                  description: Names of the pools that are updated first. This pool starts no update until those pools are complete. A retry waits too, unless the failed node is a control plane node or blocks one of those pools.
                   type: array
                   items:
                     type: string
@@ -263,13 +263,13 @@ spec:
                           type: string
                           pattern: ^\s*(([01]?\d|2[0-3]):[0-5]\d|24:00)(:00)?\s*$
                     timeZone:
-                      description: "IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`. Has no effect if `orchestrationType` is `Manual`."
+                      description: "IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Both follow its daylight saving time. Abbreviations such as `BST` are refused. Default: `UTC`. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       type: string
                       pattern: ^[A-Za-z][\w+/-]{0,63}$
                     excludedDays:
                       maxItems: 1000
-                      description: "Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none. The value is one date or range, or a list of them. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. A day lasts from midnight to midnight, and needs no `window`. Default: none. The value is one date or range, or a list of them. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-preserve-unknown-fields: true
                       minimum: 1
@@ -285,7 +285,7 @@ spec:
                         type: string
                         pattern: ^\d{4}-\d\d-\d\d(.+\d{4}-\d\d-\d\d)?$
                     expectedNodeDuration:
-                      description: "Assumed time to update one node, until an update has been measured. It does not include `loadBalancerDelay`. Changing either field discards the measurements. Default: `10m`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Assumed time to update one node, until an update has been measured. After that, the longest of the last five updates is assumed. Long grace periods of pods are added. This field does not include `loadBalancerDelay`. Changing either field discards the measurements. Default: `10m`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -295,10 +295,10 @@ spec:
                     canary:
                       minimum: 0
                       maximum: 100
-                      description: "Number of nodes that are updated before all others, to test the new version. Default: with a `soak` above zero 1, otherwise 0. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Number of nodes that are updated before all others, to test the new version. Each new version gets its own canaries. If only control plane nodes were canaries, the first worker becomes one too. Default: with a `soak` above zero 1, otherwise 0. Has no effect if `orchestrationType` is `Manual`."
                       type: integer
                     soak:
-                      description: "How long the updated canaries must stay healthy before other nodes are updated. Default: one minute if `canary` is above zero, otherwise no soak. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
+                      description: "How long the updated canaries must stay healthy before other nodes are updated. It starts again when a canary has been unhealthy or cordoned, or when a check fails, or after five minutes without an answer to a check. A changed value counts from the start of the soak, and also applies to later canaries of the rollout. Default: one minute if `canary` is above zero, otherwise no soak. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -319,7 +319,7 @@ spec:
                       description: "No update starts while this many nodes have failed. Default: no limit. Has no effect if `orchestrationType` is `Manual`."
                       type: integer
                     waitForPods:
-                      description: "Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping. Default: `false`. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping. Pods of Jobs, and pods that a scale-down has removed, are not waited for. The controller recognizes a scale-down only in a ReplicaSet or StatefulSet that it may read. For other workloads, it waits at most an hour for missing pods. With this field, a wave has at most 100 nodes. Default: `false`. Has no effect if `orchestrationType` is `Manual`."
                       type: boolean
                     podHoldTimeout:
                       description: "The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. With `0s`, no pod is waited for. Default: no limit, but one hour for an annotated service that has a controller. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
@@ -330,7 +330,7 @@ spec:
                         - rule: type(self) == string || self == 0
                           message: needs a unit, as in 600s or 10m
                     compareWithBaseline:
-                      description: "Whether an updated node counts as unavailable while it is degraded. That means fewer devices or huge pages than before, a new taint or problem condition, or a static or DaemonSet pod that is not ready. Default: `true`."
+                      description: "Whether an updated node counts as unavailable while it is degraded. That means fewer devices or huge pages than before, a new taint or problem condition, or a static or DaemonSet pod that is not ready. CPU, memory and storage may shrink. Devices of DRA drivers count if the controller may read ResourceSlices. Default: `true`."
                       type: boolean
                     recoveryTimeout:
                       description: "How long a node may be degraded or missing after its update before it counts as failed. Default: `30m`. The value is a duration such as 90s, 1h30m or 2d."
@@ -342,7 +342,7 @@ spec:
                           message: needs a unit, as in 600s or 10m
                     mayChange:
                       maxItems: 100
-                      description: "Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix. Default: none."
+                      description: "Resources, DRA drivers, keys of node or device taints, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix. Default: none."
                       type: array
                       items:
                         maxLength: 5000
@@ -350,7 +350,7 @@ spec:
                         pattern: ^[\w./-]{1,320}\*?$
                     workloadNamespaces:
                       maxItems: 100
-                      description: "The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and PodDisruptionBudgets, apply regardless. Default: all namespaces."
+                      description: "The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. Other workloads do not restart a soak, and `waitForPods` ignores them. PodDisruptionBudgets still apply in every namespace. So do the checks of the node itself, which include DaemonSet pods and static pods. Default: all namespaces."
                       type: array
                       items:
                         maxLength: 5000
@@ -378,7 +378,7 @@ spec:
                             description: "Whether it runs before the update of a node, after it, or both. Default: `both`."
                             type: string
                           url:
-                            description: "The address to request. Variables such as `$(NODE_NAME)` are replaced. Default: the key `url` of the Secret."
+                            description: "The address to request. Variables such as `$(NODE_NAME)` are replaced. Redirects are not followed, and a response may have at most 1 MiB. A check fails if a cache has answered. Default: the key `url` of the Secret."
                             maxLength: 5000
                             type: string
                             pattern: ^https?://[^\s/?#@\\]{1,300}([/?]\S{0,})?$
@@ -447,7 +447,7 @@ spec:
                             description: "Whether it runs before the update of a node, after it, or both. Default: `both`."
                             type: string
                           url:
-                            description: "The address to request. Variables such as `$(NODE_NAME)` are replaced. Default: the key `url` of the Secret."
+                            description: "The address to request. Variables such as `$(NODE_NAME)` are replaced. Redirects are not followed, and a response may have at most 1 MiB. A check fails if a cache has answered. Default: the key `url` of the Secret."
                             maxLength: 5000
                             type: string
                             pattern: ^https?://[^\s/?#@\\]{1,300}([/?]\S{0,})?$
@@ -484,11 +484,11 @@ spec:
                             type: string
                             pattern: ^(0|(\d{1,5}(\.\d{1,6})?(ms|s|m|h)){1,4})$
                           notification:
-                            description: If true, the rollout does not wait for the hook. The hook is tried at least four times, and a failure is reported as an Event.
+                            description: If true, the rollout does not wait for the hook. The hook is tried at least four times, and a failure is reported as an Event. Messages that still wait are lost if the controller crashes. One extra message, with the outcome `failed`, is sent when a failing workload needs manual action.
                             type: boolean
                           body:
                             x-kubernetes-preserve-unknown-fields: true
-                            description: The JSON to send. Variables are replaced in its strings.
+                            description: The JSON to send. Variables are replaced in its strings. Under keys that chats display, such as `text` or `blocks`, the value of a variable cannot mention anyone or hide a link behind a label.
                             type: object
                         x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
@@ -502,7 +502,7 @@ spec:
                         - zone-by-zone
                         - oldest
                         - fewest-pods
-                      description: "Order in which nodes are updated. Names break ties. Default: `zone-balanced`. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Order in which nodes are updated. Within a zone, which is the label `topology.kubernetes.io/zone`, the oldest node goes first. `zone-by-zone` takes the zones alphabetically, and leaves a zone only when each of its nodes is updated, failed or held. To finish one rack at a time, use the racks as zones. In an InPlacePool, hosts that asked for the update earlier go first. Names break ties. Default: `zone-balanced`. Has no effect if `orchestrationType` is `Manual`."
                       type: string
                     maxUnavailable:
                       minimum: 0
@@ -513,7 +513,7 @@ spec:
                       pattern: ^\d{1,9}%$
                     maxUnavailablePer:
                       maxProperties: 5
-                      description: "Maximum number of the pool's nodes that are unavailable at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without the label count as one group. `maxUnavailable` still applies. Default: no limit."
+                      description: "Maximum number of the pool's nodes that are unavailable at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without the label count as one group, and a node that disappeared during its update counts in every group. The limit also covers nodes that you select. `maxUnavailable` still applies. Default: no limit."
                       type: object
                       additionalProperties:
                         minimum: 1
@@ -547,7 +547,7 @@ spec:
                       type: boolean
                     drainDespiteImpossibleBudgets:
                       maxItems: 100
-                      description: "Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such PodDisruptionBudgets. `true` means all, except those that began to block during this rollout. If `onDrainTimeout` is set, this field only lets such drains begin. Default: `false`. The value is true, false or a list of at most 100 disruption budgets as namespace/name."
+                      description: "Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such PodDisruptionBudgets. `true` means all, except those that began to block during this rollout. Nothing is deleted while another pod would still block the drain, or if Kubernetes cannot compute the PodDisruptionBudget. If `onDrainTimeout` is set, this field only lets such drains begin. Default: `false`. The value is true, false or a list of at most 100 disruption budgets as namespace/name."
                       x-kubernetes-preserve-unknown-fields: true
                       minLength: 1
                       maxLength: 0
@@ -569,7 +569,7 @@ spec:
                       description: Has no effect in an InPlacePool.
                       type: boolean
                     loadBalancerDelay:
-                      description: "How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no label and does not wait. `0s` sets no label. Default: no delay. The value is a duration such as 90s, 1h30m or 2d."
+                      description: "How long a cordoned node waits for its load balancers to drop it. The evictions and the drain timeout start after this delay. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. A node gets no label and does not wait if it is not `Ready`, if you force its drain, or if no other node can take traffic. `0s` sets no label. Default: no delay. The value is a duration such as 90s, 1h30m or 2d."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -635,7 +635,7 @@ spec:
                     maximumParallelEvictions:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of evictions in progress on one node. A pod with attachable volumes counts until it is gone or stuck. Default: `10`."
+                      description: "Maximum number of evictions in progress on one node. A pod with attachable volumes counts until it is gone or stuck. Set 1 if your storage system moves one volume at a time. Default: `10`."
                       type: integer
                   x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
@@ -671,14 +671,14 @@ spec:
                   type: string
                   maxLength: 64
                 conditions:
-                  description: "`Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action. The others are for Helm and Flux."
+                  description: "`Complete`: every node is up to date and has passed all checks, or is set aside. `Blocked`: the rollout needs manual action. In a script, wait for `Complete`, and alert on `Blocked`. The others follow kstatus, for Helm 4's `--wait` and Flux's health checks."
                   type: array
                   items:
                     description: A condition of an InPlacePool.
                     type: object
                     properties:
                       type:
-                        description: "`Complete`, `Blocked`, `Ready`, `Reconciling` or `Stalled`."
+                        description: "`Complete`, `Blocked`, `Ready`, `Reconciling` or `Stalled`. `Ready`: the pool has been complete since its `spec` last changed, and is not blocked, so it stays true during later reboots. `Reconciling`: the pool has not been complete since then, and is not blocked. `Stalled` equals `Blocked`."
                         type: string
                         maxLength: 316
                       status:

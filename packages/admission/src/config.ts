@@ -94,7 +94,7 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
     minItems: 1,
     items: { enum: allQuestions },
     description:
-      'What to check. Each check is served at `/validate/NAME`. The webhook accepts unknown fields and values, except an unknown update strategy, and invalid settings that the stored Shoot already has. The program starts only if it can check all of these. Default: whatever the cluster allows.',
+      'What to check. Each check is served at `/validate/NAME`. The program starts only if it can make all of these checks. It accepts unknown fields and values, except an unknown update strategy. It also accepts invalid settings that the stored Shoot already has. Default: whatever the cluster allows.',
   },
 };
 

@@ -15,7 +15,13 @@ import { podDisruptionBudgetSchema } from './pod-disruption-budget.generated.js'
 import { secretSchema } from './secret.generated.js';
 import { inPlacePoolSchema } from './in-place-pool.generated.js';
 
-/** The JSON Schema (draft-07) of every kind, under the name of the kind. */
+/**
+ * The JSON Schema (draft-07) of every kind, under the name of the kind. The files in
+ * `manifests/json-schemas` also have the descriptions.
+ *
+ * An unknown field is rejected only in the parts that affect updates; see also `openSchema`.
+ * `null` counts as absent. A duration, time or percentage has at most 1,000 characters.
+ */
 export const schemas = {
   CloudProfile: cloudProfileSchema,
   NamespacedCloudProfile: namespacedCloudProfileSchema,
