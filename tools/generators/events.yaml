@@ -14,7 +14,7 @@
         The update of the node starts. For a Shoot's pool under this project's controller, the Event is on the pool.
     ReadyForUpdate:
       about: Node
-      meaning: The node is drained.
+      meaning: The node is drained. `roll` does not record this Event.
     NodeReleased:
       about: Node
       meaning: The node is back in service, or something else has updated the node.
@@ -34,7 +34,7 @@
       meaning: The update failed or took too long, the node was deleted, or the node stays degraded.
     UpdateOverdue:
       about: Node or Machine
-      meaning: The update has timed out.
+      meaning: The update has timed out. `roll` does not record this Event.
     NodeUnwritable:
       about: Node
       meaning: >-
@@ -61,7 +61,7 @@
       meaning: The controller has created Machines.
     MachineDeleted:
       about: MachineSet
-      meaning: The controller has deleted Machines, because the pool was scaled down or removed.
+      meaning: The controller has deleted Machines, because the pool has too many or was removed.
     MachinesMoved:
       about: MachineSet
       meaning: Updated Machines have moved to the MachineSet with the new template.

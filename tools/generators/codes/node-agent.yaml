@@ -4,10 +4,11 @@
   intro: |
     `kubectl inplace explain NODE` shows why an update failed. A message from this project's node agent starts with one of these
     codes. A timeout that the controller reports has no such code, and neither has a message from gardener-node-agent. Remove the
-    cause, then run `kubectl inplace retry NODE`. The output of the update command is in
+    cause, then run `kubectl inplace retry NODE`. This project's agent writes the output of the update command to
     `/var/lib/gardener-inplace-node-agent/os-update.log` on the node.
 
-    Bring an unreachable node back before you retry. If the node's labels do not match the pool's selector anymore, restore them
+    If a retry cannot start at once, the node stays cordoned meanwhile. Bring an unreachable node back before you retry.
+    If the node's labels do not match the pool's selector anymore, restore them
     first. If the host has registered under another name, set the old name aside as `gone`.
 
     gardener-node-agent also retries by itself, unless the host has booted its previous OS version.

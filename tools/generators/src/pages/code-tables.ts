@@ -24,7 +24,8 @@ const fixes: Readonly<Record<string, string>> = {
   AGENT:
     'If this takes too long, check the log of the program that updates the node. If the agent waits for an OS version that the node already runs, check how it [reads that version](../gardener/node-agent.md#the-os-version).',
   AGENT_TOO_OLD: 'Upgrade the agent, or remove the key or variable from the pool.',
-  BLOCKED: 'Remove the cause that `kubectl inplace explain` names.',
+  BLOCKED:
+    "Remove the cause that `kubectl inplace explain` names. The plugin cannot see a node that `holdStrandedPods` skips, so read the controller's log for that.",
   BUDGET_IN_USE:
     'Wait until the other pods of the PodDisruptionBudget are ready. If no node has room for them, add a node.',
   BUDGET_USED_UP:
@@ -55,11 +56,11 @@ const fixes: Readonly<Record<string, string>> = {
   NODES_SKIPPED:
     'See what these nodes wait for. If writes to a node are refused, fix the admission policy that denies them, or the controller that causes the conflicts. The node is tried again regularly. If it was already selected, it counts against `maxUnavailable` meanwhile.',
   NODE_LOST:
-    'Bring the node back, or run `kubectl inplace set-aside NODE --because gone`. Do the same for a healthy canary that was removed during its soak, for example while `roll` was not running. If the node has registered again and nothing shows whether it has the update, check the host and use `--because accepted`.',
+    'Bring the node back, or run `kubectl inplace set-aside NODE --because gone`. A healthy canary also counts as lost if it disappeared during its soak and nothing showed that this was intended, for example while `roll` was not running. If the node has registered again and nothing shows whether it has the update, check the host and use `--because accepted`.',
   NODE_UNREACHABLE:
     'Repair the node. Or power it off, and then add the taint `node.kubernetes.io/out-of-service`.',
   NODE_WORSE:
-    'Repair the node, which needs no retry. Or continue without it, with `kubectl inplace set-aside`.',
+    'Repair the node, which needs no retry. Or roll out a fixed version, or continue without the node, with `kubectl inplace set-aside`. Other edits of the pool do not end the stop, and neither does a new rollout.',
   NOTHING_TO_SELECT:
     "If this lasts, check that the controller is running. If the pool has no nodes, check the pool's selector.",
   NO_FREE_SLOT:
@@ -72,7 +73,7 @@ const fixes: Readonly<Record<string, string>> = {
   POOL_SEEMS_AUTOMATIC:
     "Check the pool's `updateStrategy` in the Shoot. If the pool is manual, stop selecting nodes by hand, and run `roll` again 10 minutes after the last update.",
   RECORD_UNREADABLE:
-    'Upgrade, or [remove the stored state](../troubleshoot.md#the-stored-state-is-damaged).',
+    'Upgrade, or [remove the stored state](../troubleshoot.md#the-stored-state-is-damaged). Nodes that the controller has cordoned stay cordoned meanwhile.',
   SELECTED_WITHOUT_CANDIDATE:
     'Remove the label `node.machine.sapcloud.io/selected-for-update`, or the next rollout drains the node at once.',
   SELECTION: 'In a manual pool, run `kubectl inplace select NODE` or `kubectl inplace roll`.',
