@@ -54,10 +54,12 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    * updated too, even if nothing had changed it yet.
    *
    * A process that starts with one of the last 20 replaced targets first asks the active replica:
-   * - If that answers, the process goes on standby and stays there.
-   * - If that has stopped cleanly, the process rolls out its target after about 20 seconds.
-   * - If there is no answer, it does so after a minute. If a standby has had an answer before, it
-   *   waits for `updateTimeout`, because the active replica may only be cut off.
+   * - If the active replica answers, the process goes on standby and stays there.
+   * - If the active replica has stopped cleanly, the process rolls out its own target after about
+   *   20 seconds.
+   * - If there is no answer, the process rolls out its own target after a minute. But if the active
+   *   replica has answered a standby replica before, it may only be cut off, so the process waits
+   *   for `updateTimeout`.
    */
   readonly target: string | (() => string);
   /**
@@ -70,13 +72,15 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    *
    * The Node shows the error's message and the `code` of each nested `cause`. `onWarning` also gets
    * the causes' messages. A failed command leaves only its program and status on the Node, because
-   * its arguments and output may hold a secret. To say more, throw an error of your own: `new
-   * Error('the BMC refused the image', { cause: error })`.
+   * its arguments and output may hold a secret. To say more, throw an error of your own:
+   * `new Error('the BMC refused the image', { cause: error })`.
    *
    * A success after the timeout replaces the failure. The result is saved even if the Node changes
-   * or is deleted meanwhile, or once the API server is back after an outage. If someone uncordons
-   * the node during the call, it is cordoned again, but pods that arrived in between are not
-   * evicted.
+   * or is deleted meanwhile. If the API server is unreachable, the update continues, and its result
+   * is saved later.
+   *
+   * If someone uncordons the node during the call, it is cordoned again, but pods that arrived in
+   * between are not evicted.
    */
   readonly update?:
     | ((
@@ -91,7 +95,8 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    * function is asked as often as `target`. Default: `AutoInPlaceUpdate`.
    *
    * To switch during a rollout, restart all replicas with the other value, or pass a function.
-   * Updates that have begun go on. Nodes are selected for as long as one replica is automatic.
+   * Updates that have begun go on. Nodes are selected automatically for as long as any replica has
+   * `AutoInPlaceUpdate`.
    */
   readonly updateStrategy?:
     | NodesOptions['updateStrategy']

@@ -26,15 +26,20 @@ const resignMilliseconds = 5000;
  * Nodes with the label `worker.gardener.cloud/pool` are left out, because Gardener updates them.
  * The rollout is not complete while `labels` matches one.
  *
- * Aborting uncordons no node. The next run continues a drain, and repeats a call of `update` that
- * threw because of the abort. That node is not marked as failed. A call that still succeeds has its
- * result saved. If a gate or a callback throws, the rollout rejects.
+ * If `update` throws, its node fails and `runNodeRollout` keeps running. If a gate or another
+ * callback, such as `onApplied`, throws, `runNodeRollout` rejects.
  *
- * A process that calls `update` writes a heartbeat to the Lease `NAME-updates`, where `NAME` is
- * that of the pool's Lease. If it may not write there, it makes no call, and the node fails after
- * `updateTimeout`. Another process repeats the update once it has seen no heartbeat for a whole
- * `updateTimeout`, and for at least 20 seconds. The node fails if three processes die during the
- * same update. `kubectl inplace retry` refuses a node while its heartbeat continues.
+ * Aborting uncordons no node, and the next run continues a drain. If `update` throws because of the
+ * abort, its node does not fail, and the next run drains and updates it again. If `update` still
+ * succeeds, the result is saved.
+ *
+ * Two updates at once can ruin a machine. So a process that calls `update` writes a heartbeat to
+ * the Lease `NAME-updates`, where `NAME` is the name of the pool's Lease. Without the permission to
+ * write that Lease, it does not call `update`, and the node fails after `updateTimeout`.
+ *
+ * Another process repeats the update once it has seen no heartbeat for a whole `updateTimeout`, and
+ * for at least 20 seconds. The node fails if three processes die during the same update.
+ * `kubectl inplace retry` refuses a node while the heartbeat continues, even after a timeout.
  *
  * @param signal stops the rollout, and aborts the running calls of `update`. Default: it runs until
  *   `isFinal` ends it.

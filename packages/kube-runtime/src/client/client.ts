@@ -19,8 +19,8 @@ export interface KubeClientOptions {
    * Files are read again when they change, for new credentials of the same context and server.
    *
    * An exec plugin is run again before its credentials expire. The auth providers `gcp` and `azure`
-   * renew their tokens through `cmd-path`. Responses are gzipped unless the kubeconfig sets
-   * `disable-compression`.
+   * renew their tokens through `cmd-path`. The client asks for gzipped responses unless the
+   * kubeconfig sets `disable-compression`.
    *
    * The client differs from kubectl in these ways:
    * - It sends credentials over plain HTTP to loopback, or if `insecure-skip-tls-verify` is set.
@@ -98,9 +98,9 @@ const optionNames: readonly (keyof KubeClientOptions)[] = [
  * After a 401, it reloads the credentials and retries once, unless you pass `fetch`. It does not
  * limit the requests per second. It has no methods for `exec`, pod logs or port forwarding.
  *
- * It loads `@kubernetes/client-node` only for auth providers. Importing that package takes longer
- * than most programs' first request, its informer stops after an outage, and its generated types
- * would appear in every signature. In Jest, an auth provider needs
+ * The client is not built on `@kubernetes/client-node`. Importing that package takes longer than
+ * most programs' first request, its informer stops after an outage, and its generated types would
+ * appear in every signature. It is loaded only for an auth provider, and Jest then needs
  * `NODE_OPTIONS=--experimental-vm-modules`.
  *
  * @throws KubeError of reason `ClientConfiguration` when the configuration cannot be used.

@@ -1,6 +1,6 @@
 // The core is the same for every kind of pool. So a case runs for the InPlacePool, which has rules
 // of its own, and for one other kind. FULL_MATRIX=1 runs it for every kind; see
-// docs/maintainers/testing.md.
+// docs/maintainers/testing.md. A fault that only one kind has may therefore show a night later.
 import { it } from '@jest/globals';
 import type { PoolPolicy } from '../../src/index.js';
 import type { Kind } from '../stories/kinds.js';

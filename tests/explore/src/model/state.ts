@@ -1,9 +1,9 @@
 // A state has the contents of both stores, the older versions that a view may still show, the
 // writes in hand, the refusals that the leader remembers, the truth on the machines, and the lost
 // nodes. Times are ranks, because decisions only compare them.
-// Left out are the values that no decision reads: counts, conditions, a record's clock of a wait,
-// and the checker's own `wanted` and `seen`. If two ways to a state differ only in those, the first
-// one is judged.
+// Left out are the values that no decision reads: the counts and conditions of the deployment and
+// its sets, a record's clock of a wait, and the checker's own `wanted` and `seen`. If two ways to a
+// state differ only in those, the first one is judged.
 import { type Content, internText } from '../store/content.js';
 import { lookUp, once } from '../store/once.js';
 import type { Stores } from '../store/perform.js';

@@ -1,4 +1,5 @@
-// The known differences from the API server. In these, only one side may allow a request:
+// The known differences from the API server. In the following cases, one side may allow a request
+// that the other does not:
 // - Upstream refuses a field that we do not check.
 // - We keep a stored nodeCIDRMaskSize or kubelet section, as a patch does. Upstream takes its own
 //   fresh default for a forbidden change when the object is replaced.
