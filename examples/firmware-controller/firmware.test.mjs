@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
+import { runNodeRollout } from '@gardener-inplace/controller';
 import { createKubeClient, silentLogger as log } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { memoryHost, startKubelets } from '@gardener-inplace/simulation';
@@ -37,6 +38,26 @@ await test('flashes each node once', async (t) => {
   const flashed = [];
   await rollFirmware(async (name, to) => flashed.push(`${name} ${to}`), t.signal, kubeconfig);
   assert.deepEqual(flashed.sort(), ['a 2.4.1', 'b 2.4.1']);
+});
+
+await test('leaves the third node in service if the second fails', async (t) => {
+  const { client } = await startCluster(t, ['a', 'b', 'c']);
+  await runNodeRollout({
+    client,
+    labels: { pool: 'metal' },
+    lease: { namespace: 'kube-system', name: 'firmware' },
+    target: '2.4.1',
+    async update(node) {
+      if (node.metadata.name === 'b') throw new Error('no answer from the BMC');
+    },
+    isFinal: (plan) => plan.isComplete || plan.poolStatus.state === 'stopped',
+  });
+
+  /** @param {string} name */
+  const phaseOf = async (name) => decodeNode(await client.get(nodes, { name })).phase;
+  assert.equal(await phaseOf('a'), 'Idle');
+  assert.equal(await phaseOf('b'), 'Failed');
+  assert.equal(await phaseOf('c'), 'Candidate'); // a drain would have begun with `Draining`
 });
 
 await test('flashes a failed node again after a retry', async (t) => {

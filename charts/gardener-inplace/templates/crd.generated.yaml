@@ -44,7 +44,7 @@ spec:
               type: object
               properties:
                 nodeSelector:
-                  description: The nodes of the pool. `{}` selects all. Nodes of a Gardener worker pool are never selected. If several pools select a node, each of them updates it, one at a time, unless they name different Kubernetes versions.
+                  description: The nodes of the pool. `{}` selects all. Nodes of a Gardener worker pool are never selected. If several pools select a node, each of them updates it, one at a time. None does if they name different Kubernetes versions.
                   type: object
                   properties:
                     matchLabels:

@@ -33,8 +33,8 @@ export interface InPlacePool extends KubernetesObject<
 export interface InPlacePoolSpec {
   /**
    * The nodes of the pool. `{}` selects all. Nodes of a Gardener worker pool are never selected. If
-   * several pools select a node, each of them updates it, one at a time, unless they name different
-   * Kubernetes versions.
+   * several pools select a node, each of them updates it, one at a time. None does if they name
+   * different Kubernetes versions.
    */
   readonly nodeSelector: LabelSelector;
   /**

@@ -22,7 +22,7 @@ export const inPlacePoolDefinition: Required<KubernetesObject<'apiextensions.k8s
 "name":{"type":"string","maxLength":63,"pattern":"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"}}},
 "spec":{"description":"The nodes to update, and the commands that update them. Commands are a program and its arguments, run as root without a shell. They get the environment of the node agent's systemd unit, and `TARGET`, `KUBERNETES_VERSION`, `NODE_NAME` and `POOL`. Write `\"$TARGET\"` in a script, and `$(TARGET)` in an ordinary argument. Node agents notice a change within 40 seconds. Every node can read the spec, so it must hold no secrets.","type":"object",
 "properties":{
-"nodeSelector":{"description":"The nodes of the pool. `{}` selects all. Nodes of a Gardener worker pool are never selected. If several pools select a node, each of them updates it, one at a time, unless they name different Kubernetes versions.","type":"object",
+"nodeSelector":{"description":"The nodes of the pool. `{}` selects all. Nodes of a Gardener worker pool are never selected. If several pools select a node, each of them updates it, one at a time. None does if they name different Kubernetes versions.","type":"object",
 "properties":{
 "matchLabels":{"description":"Labels that an object must have, with these values.","type":"object",
 "additionalProperties":{"type":"string","maxLength":63,"pattern":"^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$"},"maxProperties":50},

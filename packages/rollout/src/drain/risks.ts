@@ -48,8 +48,9 @@ export interface DrainRisk {
     /**
      * Delays: the pod's PodDisruptionBudget will wait for a replacement that fits on no other node,
      * so the drain will not end without more room. This is a forecast from requests and required
-     * scheduling constraints, and no rollout waits because of it. Fix: Add a node, or relax the
-     * pod's topology spread or its PodDisruptionBudget.
+     * scheduling constraints, and no rollout waits because of it. `roll` misses most of these
+     * cases, so run `drain-check` first. Fix: Add a node, or relax the pod's topology spread or its
+     * PodDisruptionBudget.
      */
     | 'NO_ROOM'
     /**
