@@ -15,7 +15,7 @@ export const followCommands: CommandGroup = {
       summary: 'show the progress of pools and what each node is waiting for',
       about: [
         'Start here. Without a pool, it shows all pools. With -o wide, the row of each node also has its versions and its reason in full. The target versions come from updated nodes. Until there is one, they come from the Secret of the node agents, if you may read it.',
-        'LIMIT is how many nodes may be unavailable at once. The cluster of a Shoot does not store the settings of its pools, so STRATEGY and LIMIT can be <unknown> there. For an InPlacePool, -o wide adds the last report of each AGENT: up-to-date, outdated, error if it could not tell, or superseded if the pool has changed since. The sentences above the tables are for people, and their wording may change.',
+        'LIMIT is how many nodes may be unavailable at once. The cluster of a Shoot does not store the settings of its pools, so STRATEGY and LIMIT can be unknown there. For an InPlacePool, -o wide adds the last report of each AGENT: up-to-date, outdated, error if it could not tell, or superseded if the pool has changed since. The sentences above the tables are for people, and their wording may change.',
         'To work without a cluster, save its objects with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f. Add inplacepools to that list if you use them. The kubelets of the control plane nodes then stand in for the version of the API servers.',
       ],
       flags: [...poolFlags, 'watch', 'wait', 'timeout'],
