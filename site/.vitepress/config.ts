@@ -62,7 +62,7 @@ export default defineConfig({
     nav: [
       { text: 'Libraries', link: '/libraries/overview' },
       { text: 'Troubleshoot', link: '/troubleshoot' },
-      { text: 'FAQ', link: '/faq' },
+      { text: 'Stop a rollout', link: '/control/pause' },
     ],
     sidebar: readSidebar(content),
     outline: [2, 3],
