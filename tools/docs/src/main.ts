@@ -79,7 +79,7 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
 
 const usage = `Usage: npm run check -- docs [PAGE...] [--form] [--only real-cluster | no-real-cluster] [--keep FOLDER]
 
-Checks the form of the pages and runs their blocks. See docs/maintainers/documentation.md.`;
+Checks the form of the pages and runs their blocks. See tools/docs/README.md.`;
 
 function readArguments() {
   try {

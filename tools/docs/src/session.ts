@@ -154,7 +154,7 @@ async function startCluster(name: string): Promise<Pick<Playground, 'kubeconfig'
     return { kubeconfig, stop: () => stop().then(busy.stop) };
   }
   if (name !== 'real') {
-    throw new Error(`unknown cluster "${name}"; see docs/maintainers/documentation.md`);
+    throw new Error(`unknown cluster "${name}"; see tools/docs/README.md`);
   }
   const controlPlane = await startControlPlane();
   return { kubeconfig: controlPlane.kubeconfig(), stop: () => controlPlane.stop() };

@@ -1,7 +1,7 @@
 // `node main.js SCRATCH [PAGE...]` runs the samples and examples of the release in SCRATCH/release
 // against today's packages. `npm run check -- samples` starts it.
-import { readFileSync, rmSync, symlinkSync } from 'node:fs';
-import { join, normalize } from 'node:path';
+import { readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { dirname, join, normalize } from 'node:path';
 import { isRunnable } from '../blocks.js';
 import { pagesIn } from '../find-pages.js';
 import {
@@ -37,13 +37,21 @@ const isChosen = (path: string): boolean =>
 const waivers = readWaivers(root, release).filter(({ place }) => isChosen(place));
 const tally = new Tally();
 
-const hasSample = ({ blocks }: Page): boolean =>
+/** An example with a package.json is compiled and run by `createExamplePage`. */
+function isPlainExample(path: string): boolean {
+  if (!isExample(path) || !path.endsWith('/README.md')) return false;
+  const files = readdirSync(join(release, dirname(path)));
+  return !files.includes('package.json') && files.some((name) => name.endsWith('.mjs'));
+}
+
+const hasSample = ({ path, blocks }: Page): boolean =>
+  isPlainExample(path) ||
   blocks.filter(isRunnable).some(({ language }) => language === 'js' || language === 'ts');
 
 /** A page for several clusters leaves out the real one, which adds nothing about our exports. */
 function findPages(): Page[] {
   const pages = pagesIn(release)
-    .filter((path) => isManual(path) && !isExample(path))
+    .filter((path) => (isExample(path) ? isPlainExample(path) : isManual(path)))
     .map((path) => parsePage(path, readFileSync(join(release, path), 'utf8')))
     .filter(hasSample)
     .flatMap((page) =>
