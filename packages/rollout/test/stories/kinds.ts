@@ -36,7 +36,7 @@ export const manualStrategy = {
 };
 
 /**
- * Every kind of pool, under its name in the manual. A caller of `planNodes` cannot select by hand.
+ * Every kind of pool, as differences.json names it. A caller of `planNodes` cannot select by hand.
  */
 export const kinds = {
   Machines: (policy, size) => new Controlled(policy, size),
