@@ -6,12 +6,15 @@ import { parse } from 'yaml';
 const read = (file) => parse(readFileSync(file, 'utf8'));
 const { items } = JSON.parse(readFileSync('shoots.json', 'utf8'));
 
+const shoots = items.filter(({ kind }) => kind === 'Shoot');
+if (shoots.length === 0) throw new Error('shoots.json has no Shoot. Is this a garden cluster?');
+
 const { allowed, errors, pools, unanswered } = cloudProfileImpact(
   {
     old: read('cloudprofile.yaml'),
     cloudProfile: read('new.yaml'),
     namespacedProfiles: items.filter(({ kind }) => kind === 'NamespacedCloudProfile'),
-    shoots: items.filter(({ kind }) => kind === 'Shoot'),
+    shoots,
   },
   { now: new Date() },
 );

@@ -15,7 +15,8 @@ export const followCommands: CommandGroup = {
       summary: 'show the progress of pools and what each node is waiting for',
       about: [
         'Start here. Without a pool, it shows all pools. With -o wide, the row of each node also has its versions and its reason in full. The target versions come from updated nodes. Until there is one, they come from the Secret of the node agents, if you may read it.',
-        'LIMIT is how many nodes may be unavailable at once. The cluster of a Shoot does not store the settings of its pools, so STRATEGY and LIMIT can be unknown there. For an InPlacePool, -o wide adds the last report of each AGENT: up-to-date, outdated, error if it could not tell, or superseded if the pool has changed since. The sentences above the tables are for people, and their wording may change.',
+        'LIMIT is how many nodes may be unavailable at once. The cluster of a Shoot does not store the settings of its pools, so STRATEGY and LIMIT can be unknown there.',
+        'For an InPlacePool, -o wide adds the last report of each AGENT: up-to-date, outdated, error if it could not tell, or superseded if the pool has changed since. The sentences above the tables are for people, and their wording may change.',
         'To work without a cluster, save its objects with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f. Add inplacepools to that list if you use them. The kubelets of the control plane nodes then stand in for the version of the API servers.',
       ],
       flags: [...poolFlags, 'watch', 'wait', 'timeout'],
@@ -185,7 +186,8 @@ export const steeringCommands: CommandGroup = {
       summary: 'have an InPlacePool update nodes that are up to date',
       about: [
         "The pool treats the node as outdated, once: it drains the node, runs its commands, and reboots it unless the pool has reboot: Never. The pool's maxUnavailable, window, checks and hooks apply, and status shows what the request waits for.",
-        'A request waits while the pool is paused, or stopped by a failing application. It also waits while the node is not Ready, a canary that is still needed, or unhealthy since its last update. By default, it waits for a cordoned node too. In a manual pool, select the node too. The node does not become a canary, and a stopped rollout stays stopped.',
+        'A request waits while the pool is paused, or stopped by a failing application. It waits while the node is not Ready, or has been unhealthy since its last update. It also waits while the node is still needed as a canary, and by default while it is cordoned.',
+        'In a manual pool, also select the node. The node does not become a canary, and a stopped rollout stays stopped.',
       ],
       flags: [...clusterFlags, 'pool', 'reason', 'undo', 'yes', 'dry-run', 'exit-code'],
       flagHelp: {

@@ -69,7 +69,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     "Name of this machine's Node. Default: the Node whose label kubernetes.io/hostname is the host name.",
   ),
   kubeconfig: string(
-    "Path of the agent's kubeconfig on the node. Set either this or `server`. On a Shoot's node, no other key is required. The agent notices a replaced file without a restart. With `inPlacePools`, /etc/kubernetes/kubelet.conf also finds the kubelet's file on k3s, RKE2, k0s and EKS, and credentials other than the kubelet's need `get` on the node's Lease in `kube-node-lease`.",
+    "Path of the agent's kubeconfig on the node. Set either this or `server`. On a Shoot's node, no other key is required. The agent notices a replaced file without a restart. With `inPlacePools`, /etc/kubernetes/kubelet.conf also finds the kubelet's file on k3s, RKE2, k0s and EKS. Other credentials than the kubelet's then need `get` on the node's Lease in `kube-node-lease`.",
   ),
   server: serverUrl('URL of an API server that needs no credentials.'),
   inPlacePools: boolean(

@@ -2,7 +2,7 @@
 //
 // It asks the path planner and the forecast of maintenance about every pool, by the old profile and
 // by the new one. One call reads each profile once, and pools that the same images fit share their
-// searches. The rules have the last word, through verdict/stored-update.ts.
+// searches. verdict/stored-update.ts checks each result against the validation rules.
 import { toPlain, type Shoot } from '@gardener-inplace/api';
 import { requireTime } from '@gardener-inplace/api/internal';
 import { completeStoredShoot } from '../defaulting/complete-shoot.js';

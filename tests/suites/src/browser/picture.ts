@@ -1,4 +1,4 @@
-// Takes the README's picture: the page that `kubectl inplace simulate -o html` prints for a sample
+// Takes the manual's picture: the page that `kubectl inplace simulate -o html` prints for a sample
 // pool.
 import { join } from 'node:path';
 import { findChromium } from './chromium.js';
