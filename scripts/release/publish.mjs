@@ -2,8 +2,9 @@
 // does not have yet, and tags each. pnpm packs, which replaces `workspace:` ranges. npm publishes:
 // `changeset publish` would call pnpm, and pass on no --provenance.
 //
-// Each manifest gains `repository`, `homepage` and `bugs`, and the README's links become URLs. If
-// only pushing the tags fails, create them by hand, as `@gardener-inplace/NAME@VERSION`.
+// Each manifest gains `repository`, `homepage` and `bugs`, and links in the README and the
+// changelog become URLs. If only pushing the tags fails, create them by hand, as
+// `@gardener-inplace/NAME@VERSION`.
 //
 // The workflow holds no npm token: npm exchanges its ID token for the right to publish. That needs
 // npm 11.5.1, Node 22.14 and a runner hosted by GitHub. Provenance needs a public repository.
@@ -47,12 +48,14 @@ const unpackWithAddress = ({ folder, tarball }, target, repository) => {
   execFileSync('tar', ['-xzf', tarball, '-C', target, '--strip-components=1']);
   const place = { repository, commit: git('rev-parse', 'HEAD'), directory: `packages/${folder}` };
   const manifest = join(target, 'package.json');
-  const readme = join(target, 'README.md');
   writeFileSync(
     manifest,
     `${JSON.stringify({ ...readJson(manifest), ...addressFields(place) }, null, 2)}\n`,
   );
-  writeFileSync(readme, withAbsoluteLinks(readFileSync(readme, 'utf8'), place));
+  for (const name of ['README.md', 'CHANGELOG.md']) {
+    const page = join(target, name);
+    writeFileSync(page, withAbsoluteLinks(readFileSync(page, 'utf8'), place));
+  }
 };
 
 const readRepository = () => {

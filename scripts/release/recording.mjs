@@ -1,18 +1,18 @@
 // What the recorders share: the packages of a built release, and the files of test/stored.
 //
 // To record the stored data of a release, you need a built checkout of it:
-// 1. Add the release's hash of eight digits to `scenarios.ts`. The folders get that name.
+// 1. Write its version and its commit into latest-release.json, and its version into
+//    `scenarios.ts`. The folders are named after the version.
 // 2. Run test/stored/record.ts of cli, controller and node-update there, as its comment says.
 // 3. Run `node scripts/release/record-pools.mjs CHECKOUT`, and record-updates.mjs likewise.
-// 4. Add the hash to `releases` and `courses` in the tests, which ignore any other folder.
-// 5. Write it into e2e/chart/charts.ts and e2e/manifests/restarts.ts of tests/suites/src, and
-//    record the manifests that the latter reads.
+// 4. Add the version to `releases` and `courses` in the tests, which ignore any other folder.
+// 5. Record the manifests that tests/suites/src/e2e/manifests/restarts.ts reads.
 // 6. Delete the previous release's recordings, except one that is the only test of a stored form.
 //    Name its folder after that form.
 import { execFileSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { inRoot } from '../stages/root.mjs';
+import { inRoot, readJson } from '../stages/root.mjs';
 import { writeFiles } from './sandbox.mjs';
 
 const objectKey = ({ kind, metadata }) =>
@@ -32,10 +32,11 @@ export const openRelease = async (script) => {
     throw new Error(`usage: node scripts/release/${script} BUILT_CHECKOUT`);
   }
   const packages = resolve(checkout, 'packages');
-  const release = execFileSync('git', ['rev-parse', '--short=8', 'HEAD'], {
-    cwd: checkout,
-    encoding: 'utf8',
-  }).trim();
+  const { version, commit } = readJson(inRoot('scripts/release/latest-release.json'));
+  const head = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: checkout, encoding: 'utf8' });
+  if (head.trim() !== commit) {
+    throw new Error(`${checkout} is not the release ${version}. Check out ${commit} there.`);
+  }
   const load = (name, entry = 'index') =>
     import(pathToFileURL(join(packages, name, `dist/${entry}.js`)).href);
   const { mergePatchOf } = await load('kube-runtime', 'internal');
@@ -62,7 +63,7 @@ export const openRelease = async (script) => {
   };
 
   const store = (program, name, { lines }) => {
-    writeFiles(inRoot('packages', program, 'test/stored', release), {
+    writeFiles(inRoot('packages', program, 'test/stored', version), {
       [`${name}.golden.jsonl`]: lines.join(''),
     });
     console.log(`${name}: ${lines.length} states for ${program}`);

@@ -17,7 +17,7 @@ const compile =
 
 export const isRunnable = ({ language, attributes }: Block): boolean =>
   attributes['covered-by'] === undefined &&
-  (attributes['file'] !== undefined || !['text', 'mermaid'].includes(language));
+  (attributes['file'] !== undefined || !['text', 'diff', 'mermaid'].includes(language));
 
 /** Runs one block in the page's folder. Resolves with what went wrong, if anything did. */
 export async function runBlock(

@@ -4,30 +4,21 @@ import { type Block, isManual, isReadme, type Page } from './page.js';
 const width = 120;
 const readmeLines = { least: 20, ofPackage: 60, ofRoot: 150 };
 const maxWords = 40_000;
-const languages = ['sh', 'console', 'js', 'ts', 'text', 'mermaid'];
+const languages = ['sh', 'console', 'js', 'ts', 'text', 'diff', 'mermaid'];
 const attributeNames = ['file', 'add-to', 'exit', 'until', 'covered-by', 'lines'];
 
 type Exists = (path: string) => boolean;
 type Read = (path: string) => string;
 
-/**
- * What is wrong with the pages without running anything, each as `path:line: problem`.
- *
- * @param release the full hash of the latest release, the only commit that a page may name
- */
-export function formProblems(
-  pages: readonly Page[],
-  exists: Exists,
-  read: Read,
-  release: string,
-): string[] {
+/** What is wrong with the pages without running anything, each as `path:line: problem`. */
+export function formProblems(pages: readonly Page[], exists: Exists, read: Read): string[] {
   return pages.flatMap((page) => {
     const problemsByLine: (readonly [line: number, problem: string | undefined])[] = [
       [1, lengthProblem(page)],
       ...page.lines.map(
         (text, index) => [index + 1, widthProblem(text, page.rows.has(index + 1))] as const,
       ),
-      ...page.lines.map((text, index) => [index + 1, commitProblem(text, release)] as const),
+      ...page.lines.map((text, index) => [index + 1, commitProblem(text)] as const),
       ...(isManual(page.path) ? page.lines : []).map(
         (text, index) => [index + 1, historyProblem(text)] as const,
       ),
@@ -67,11 +58,11 @@ const widthProblem = ({ length }: string, isRow: boolean): string | undefined =>
     : undefined;
 
 /** Seven, eight or forty hexadecimal digits that are not part of a name or an address. */
-const commitHash = /(?<![\w/#.:=-])(?=\d*[a-f])(?=[a-f]*\d)(?:[\da-f]{7,8}|[\da-f]{40})\b(?!-)/g;
+const commitHash = /(?<![\w/#.:=-])(?=\d*[a-f])(?=[a-f]*\d)(?:[\da-f]{7,8}|[\da-f]{40})\b(?!-)/;
 
-function commitProblem(text: string, release: string): string | undefined {
-  const other = text.match(commitHash)?.find((hash) => !release.startsWith(hash));
-  return other && `"${other}" is history; a page names no commit but the latest release`;
+function commitProblem(text: string): string | undefined {
+  const hash = commitHash.exec(text)?.[0];
+  return hash && `"${hash}" is a commit; name a version instead`;
 }
 
 const pastRelease = /\b(?:earlier releases?|new since)\b/i;

@@ -14,7 +14,6 @@ import { allTasks, taskProblems, withSamplePool } from './tasks.js';
 const root = join(import.meta.dirname, '../../..');
 const exists = (path: string): boolean => existsSync(join(root, path));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
-const release = JSON.parse(read('scripts/release/latest-release.json')) as { commit: string };
 const tally = new Tally();
 
 /**
@@ -106,7 +105,7 @@ const isChosen = (text: string): boolean =>
 const unknown = prefixes.filter((prefix) => !pages.some(({ path }) => path.startsWith(prefix)));
 tally.report('widths, links and lengths', [
   ...unknown.map((path) => `${path}: no such page`),
-  ...formProblems(pages, exists, read, release.commit).filter(isChosen),
+  ...formProblems(pages, exists, read).filter(isChosen),
   ...sizeProblems(pages).filter(isChosen),
   ...taskProblems(pages).filter(isChosen),
 ]);

@@ -2,14 +2,11 @@ import { expect, it } from '@jest/globals';
 import { formProblems, sizeProblems } from '../src/form.js';
 import { parsePage } from '../src/page.js';
 
-const release = 'abc1234'.padEnd(40, '0');
-
 const problemsOf = (text: string, path = 'docs/a.md') =>
   formProblems(
     [parsePage(path, text), parsePage('docs/b.md', '# The `roll` command')],
     (file) => [path, 'docs/b.md'].includes(file),
     () => 'stage npm test',
-    release,
   );
 
 it.each([
@@ -20,7 +17,7 @@ it.each([
   ],
   ['a wide row of a table', `| a | b |\n| - | - |\n| a | ${'x'.repeat(120)} |`],
   ['a number and a word that look like hashes', '`1048576` is `defaced`'],
-  ['the latest release', `\`abc1234\`, abc12340 or commit ${release}`],
+  ['old and new code', '```diff\n- a();\n+ b();\n```'],
   ['a hash in a name or an address', 'pool-def5678 https://example.org/commit/def5678'],
   ['a link in code', '`[a](gone.md)`'],
   [
@@ -53,11 +50,10 @@ it.each([
 
 it.each([
   ['docs/upgrading.md', 'From `def5678`'],
-  ['docs/upgrading.md', 'From `abc1234`, or from `def5678`'],
   ['docs/maintainers/releasing.md', 'From commit def5678'],
   ['tests/README.md', 'The chart of def5678.'],
-])('refuses another commit than the release in %s: %s', (path, text) => {
-  expect(problemsOf(text, path)).toEqual([expect.stringContaining(':1: "def5678" is history')]);
+])('refuses a commit in %s: %s', (path, text) => {
+  expect(problemsOf(text, path)).toEqual([expect.stringContaining(':1: "def5678" is a commit')]);
 });
 
 it('holds READMEs to 20 to 60 lines', () => {

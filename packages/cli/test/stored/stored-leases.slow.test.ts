@@ -9,7 +9,9 @@ import { webPod } from './pods.js';
 let shoot: ShootCluster;
 afterEach(() => shoot.stop());
 
-const releases = ['c67c324f'];
+const releases = ['0.1.0'];
+// The records in record-in-parts have `morePolicy` or `moreProgress`.
+const folders = [...releases, 'record-in-parts'];
 const recordKey = 'inplace.gardener.cloud/conductor-record';
 
 /** The policy and the progress may each be stored in two parts, and are read as one. */
@@ -59,7 +61,7 @@ function expectWholeRecord(): void {
 
 // No call repeats the flags: canary, soak and limit come from the Lease. The records in
 // progress-without-tracks have no `tracked`, `stall` or `drainsFirst`.
-describe.each([...releases, 'progress-without-tracks'])(
+describe.each([...folders, 'progress-without-tracks'])(
   '%s: a rollout that a conductor left half way',
   (folder) => {
     it.each(['canary-away', 'soaking', 'failed'])('%s: the record opens whole', async (name) => {
@@ -105,33 +107,30 @@ describe.each([...releases, 'progress-without-tracks'])(
   },
 );
 
-describe.each(releases)(
-  'a rollout that the conductor of %s left with a canceled drain',
-  (release) => {
-    it('uncordons the held node, keeps its pod, and updates it only after its release', async () => {
-      await open(release, 'canceled-drain');
-      expectWholeRecord();
-      expect(shoot.node('a').spec?.unschedulable).toBe(true);
+describe.each(folders)('%s: a rollout that a conductor left with a canceled drain', (folder) => {
+  it('uncordons the held node, keeps its pod, and updates it only after its release', async () => {
+    await open(folder, 'canceled-drain');
+    expectWholeRecord();
+    expect(shoot.node('a').spec?.unschedulable).toBe(true);
 
-      expect([(await shoot.run('roll gpu --yes', at('12:05'))).code, shoot.selections]).toEqual([
-        3,
-        ['b'],
-      ]);
-      expect(shoot.node('a').spec?.unschedulable).toBeUndefined();
-      expect(shoot.cluster.store.list(resources.pods)).toHaveLength(1);
+    expect([(await shoot.run('roll gpu --yes', at('12:05'))).code, shoot.selections]).toEqual([
+      3,
+      ['b'],
+    ]);
+    expect(shoot.node('a').spec?.unschedulable).toBeUndefined();
+    expect(shoot.cluster.store.list(resources.pods)).toHaveLength(1);
 
-      await shoot.run('release a');
-      expect([(await shoot.run('roll gpu --yes', at('12:10'))).code, shoot.selections]).toEqual([
-        0,
-        ['b', 'a'],
-      ]);
-    });
-  },
-);
+    await shoot.run('release a');
+    expect([(await shoot.run('roll gpu --yes', at('12:10'))).code, shoot.selections]).toEqual([
+      0,
+      ['b', 'a'],
+    ]);
+  });
+});
 
-describe.each(releases)(
-  'a rollout that the conductor of %s left stopped by one of two pods on its canary',
-  (release) => {
+describe.each(folders)(
+  '%s: a rollout that a conductor left stopped by one of two pods on its canary',
+  (folder) => {
     /** Runs `roll` until it says what it waits for, and returns that line. */
     async function rollOnce(time: string): Promise<string | undefined> {
       const interrupt = new AbortController();
@@ -150,7 +149,7 @@ describe.each(releases)(
     }
 
     it('opens the record whole, with the failed pod', async () => {
-      await open(release, 'failed-pods');
+      await open(folder, 'failed-pods');
       expectWholeRecord();
       expect(readConductorRecord(lease())).toMatchObject({
         value: { progress: expect.stringContaining('"failedPods":["') },
@@ -158,7 +157,7 @@ describe.each(releases)(
     });
 
     it('stays stopped although the other pod is ready, and finishes once a new pod runs on the canary', async () => {
-      await open(release, 'failed-pods');
+      await open(folder, 'failed-pods');
       for (const time of ['12:20', '12:40', '14:00']) {
         expect(await rollOnce(time)).toMatch(/stopped: .*default\/web has failed/);
       }
@@ -175,9 +174,9 @@ describe.each(releases)(
   },
 );
 
-describe.each(releases)(
-  'a rollout that the conductor of %s left with a policy from a file',
-  (release) => {
+describe.each(folders)(
+  '%s: a rollout that a conductor left with a policy from a file',
+  (folder) => {
     const policy = {
       canary: 1,
       soak: '1h',
@@ -188,18 +187,14 @@ describe.each(releases)(
       drainDespiteImpossibleBudgets: ['db/primary'],
     };
 
-    it('joins morePolicy and moreProgress with the rest of the record', async () => {
-      await open(release, 'policy-file');
-      expect(storedRecord()).toMatchObject({
-        morePolicy: { recoveryTimeout: '45m' },
-        moreProgress: { tracked: [{ name: 'a' }] },
-      });
+    it('opens the record whole, with every key of the policy', async () => {
+      await open(folder, 'policy-file');
       expectWholeRecord();
       expect(runningPolicy(lease())).toEqual(policy);
     });
 
     it('finishes after the soak, and stores the record in one piece', async () => {
-      await open(release, 'policy-file');
+      await open(folder, 'policy-file');
       shoot.finish('a');
       await shoot.run('roll gpu --yes', { ...interruptAt('lasts until'), ...at('12:10') });
       expect(storedRecord().policy).toEqual(policy);
@@ -212,6 +207,14 @@ describe.each(releases)(
     });
   },
 );
+
+it('record-in-parts has the split form that the tests above join', async () => {
+  await open('record-in-parts', 'policy-file');
+  expect(storedRecord()).toMatchObject({
+    morePolicy: { recoveryTimeout: '45m' },
+    moreProgress: { tracked: [{ name: 'a' }] },
+  });
+});
 
 describe('a stored policy with the time zone BST, which Intl takes for Dhaka', () => {
   // At 13:20 this window is open in Dhaka, and closed in London.

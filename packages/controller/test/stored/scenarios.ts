@@ -127,7 +127,7 @@ export const scenarios: readonly Scenario[] = [
   ...storedIn('format-1', withoutCanary),
   // A progress without `tracked` and `targets`.
   ...storedIn('progress-without-tracks', [withCanary]),
-  ...storedIn('c67c324f', [...withoutCanary, withCanary]),
+  ...storedIn('0.1.0', [...withoutCanary, withCanary]),
 ];
 
 /** Names the machine class that every machine must have from now on. */

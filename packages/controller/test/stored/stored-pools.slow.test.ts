@@ -33,7 +33,7 @@ const planOf = (state: StoredState) =>
 const recordOf = ({ status }: Pick<InPlacePool, 'status'>) =>
   JSON.parse(status?.record ?? '{}') as Record<string, unknown>;
 
-const releases = ['c67c324f'];
+const releases = ['0.1.0'];
 
 // The host reports in report-without-level have no `agentLevel` and no `heard`.
 const courses = [

@@ -118,7 +118,7 @@ async function goOnFrom(state: StoredState) {
   return { store, updated, nodes, pass, finish, retry };
 }
 
-const releases = ['c67c324f'];
+const releases = ['0.1.0'];
 // The notes in note-without-timeout have no `timeout` or `deaths`, and their outcome has no `uid`.
 const folders = [...releases, 'note-without-timeout'];
 

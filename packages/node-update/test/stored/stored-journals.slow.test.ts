@@ -12,12 +12,12 @@ const courses = [
   { folder: 'format-1', course: 'failed-gep', states: 22, vocabulary: 'gep' },
   { folder: 'format-1', course: 'retried', states: 42, vocabulary: 'shipped' },
   { folder: 'format-1', course: 'replaced', states: 47, vocabulary: 'shipped' },
-  { folder: 'c67c324f', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
-  { folder: 'c67c324f', course: 'updated-gep', states: 53, vocabulary: 'gep' },
-  { folder: 'c67c324f', course: 'failed-shipped', states: 36, vocabulary: 'shipped' },
-  { folder: 'c67c324f', course: 'failed-gep', states: 36, vocabulary: 'gep' },
-  { folder: 'c67c324f', course: 'retried', states: 57, vocabulary: 'shipped' },
-  { folder: 'c67c324f', course: 'replaced', states: 68, vocabulary: 'shipped' },
+  { folder: '0.1.0', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
+  { folder: '0.1.0', course: 'updated-gep', states: 53, vocabulary: 'gep' },
+  { folder: '0.1.0', course: 'failed-shipped', states: 36, vocabulary: 'shipped' },
+  { folder: '0.1.0', course: 'failed-gep', states: 36, vocabulary: 'gep' },
+  { folder: '0.1.0', course: 'retried', states: 57, vocabulary: 'shipped' },
+  { folder: '0.1.0', course: 'replaced', states: 68, vocabulary: 'shipped' },
 ] as const;
 
 const success = {

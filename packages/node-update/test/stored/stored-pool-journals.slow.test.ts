@@ -69,7 +69,7 @@ function order(host: Host, ...events: readonly ('retry-requested' | 'drained')[]
   }
 }
 
-const releases = ['c67c324f'];
+const releases = ['0.1.0'];
 
 // In journal-of-one-pool, `unfinished` names no pool, and a run has no `changedOn`.
 describe.each([

@@ -1,4 +1,4 @@
-import { mkdir } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run } from '../real-node/parts/run.js';
@@ -11,13 +11,15 @@ export const chart = inRepository('charts/gardener-inplace');
 export async function releasedChart(folder: string): Promise<string> {
   const archive = join(folder, 'released-chart.tar');
   const path = join(folder, 'released-chart');
+  const release = await readFile(inRepository('scripts/release/latest-release.json'), 'utf8');
+  const { commit } = JSON.parse(release) as { readonly commit: string };
   await mkdir(path, { recursive: true });
   await run('git', [
     '-C',
     inRepository('.'),
     'archive',
     `--output=${archive}`,
-    'c67c324f:charts/gardener-inplace',
+    `${commit}:charts/gardener-inplace`,
   ]);
   await run('tar', ['--extract', `--file=${archive}`, `--directory=${path}`]);
   return path;

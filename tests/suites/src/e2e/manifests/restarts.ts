@@ -14,9 +14,9 @@ import { unless } from '../../checks/eventually.js';
 import { finishUpdate, rollArguments } from './conductor.js';
 import { type Installer, namespace } from './install.js';
 
-/** What the release c67c324f prints for `manifests conductor --pools old -n old-tools`. */
+/** What the release 0.1.0 prints for `manifests conductor --pools old -n old-tools`. */
 const oldManifests = fileURLToPath(
-  new URL('../../../fixtures/c67c324f/conductor.golden.yaml', import.meta.url),
+  new URL('../../../fixtures/0.1.0/conductor.golden.yaml', import.meta.url),
 );
 const namespaces = { old: 'old-tools', current: namespace };
 const size = 3;
