@@ -2,17 +2,10 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { transformSync } from 'esbuild';
 import type { Options } from 'tsup';
-import { fastSpreads } from './scripts/fast-spreads.mjs';
 import { pureConstants } from './scripts/pure-constants.mjs';
 
 type EsbuildPlugin = NonNullable<Options['esbuildPlugins']>[number];
 type Plugin = NonNullable<Options['plugins']>[number];
-
-/** Goes last, because minifying would undo it. */
-const spreads: Plugin = {
-  name: 'fast-spreads',
-  renderChunk: (code) => ({ code: fastSpreads(code, 'js') }),
-};
 
 /** Settings shared by every package; each package names only its entries. */
 export const base: Options = {
@@ -27,7 +20,6 @@ export const base: Options = {
   silent: true,
   // Declarations come from `tsc -b` through scripts/emit-types.mjs.
   dts: false,
-  plugins: [spreads],
 };
 
 /**
@@ -68,7 +60,7 @@ const splitChunks: Plugin = {
 };
 
 /** For packages whose entries must share their code in CommonJS too. */
-export const sharing: Options = { ...base, plugins: [splitChunks, spreads] };
+export const sharing: Options = { ...base, plugins: [splitChunks] };
 
 const compactChunks: Plugin = {
   ...splitChunks,
@@ -92,7 +84,7 @@ export const pure: Options = {
   ...base,
   platform: 'neutral',
   target: 'es2022',
-  plugins: [compactChunks, spreads],
+  plugins: [compactChunks],
 };
 
 /**

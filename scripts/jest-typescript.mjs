@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { createRequire } from 'node:module';
 
 /** How a jest project reads our sources. */
 export const typeScript = {
@@ -6,7 +6,7 @@ export const typeScript = {
   moduleNameMapper: { '^(\\.{1,2}/(?!.*node_modules/).*)\\.js$': '$1' },
   transform: {
     '\\.ts$': [
-      join(import.meta.dirname, 'jest-transform.mjs'),
+      createRequire(import.meta.url).resolve('@swc/jest'),
       {
         swcrc: false,
         jsc: { parser: { syntax: 'typescript' }, target: 'es2022', keepClassNames: true },

@@ -20,7 +20,6 @@ const inputsHash = (name) =>
       : [
           inRoot('packages', name, 'tsup.config.ts'),
           inRoot('tsup.base.ts'),
-          inRoot('scripts/fast-spreads.mjs'),
           inRoot('scripts/pure-constants.mjs'),
         ]),
     inRoot('pnpm-lock.yaml'),
