@@ -91,10 +91,13 @@ export const pure: Options = {
  * For a pure package whose entries share most of their code. esbuild would make a chunk for each
  * combination of entries, and those load slowly and call each other through getters in CommonJS. So
  * each entry is made to import the others, which leaves one chunk.
+ *
+ * @param lightEntry One more entry, which must load without that chunk. Its code gets its own.
  */
-export function pureInOneChunk(entry: string[]): Options {
-  const files = entry.map((path) => resolve(path));
-  const links = files.map((file) => `export {} from ${JSON.stringify(file)};`).join('\n');
+export function pureInOneChunk(entries: string[], lightEntry?: string): Options {
+  const entry = lightEntry === undefined ? entries : [...entries, lightEntry];
+  const files = entries.map((path) => resolve(path));
+  const links = entry.map((path) => `export {} from ${JSON.stringify(resolve(path))};`).join('\n');
   const linkEntries: EsbuildPlugin = {
     name: 'link-entries',
     setup: (build) =>

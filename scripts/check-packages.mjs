@@ -5,7 +5,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkHandlersAlone } from './packages/handlers-alone.mjs';
-import { checkImportCosts } from './packages/import-costs.mjs';
+import { checkImportCosts, checkPlannerStaysOut } from './packages/import-costs.mjs';
 import { installTarballs } from './packages/install-tarballs.mjs';
 import { jestInCommonJS } from './packages/jest-in-commonjs.mjs';
 import { checkCommands, loadEntries } from './packages/load-entries.mjs';
@@ -35,6 +35,7 @@ const steps = (packed) => [
   ['the plugin installs alone, is light, and logs in', () => checkPluginAlone(packed, say)],
   ['the tarballs install in an empty folder', () => installTarballs(packed, elsewhere, say)],
   ['an import costs what it uses', () => checkImportCosts(elsewhere, say)],
+  ['the webhook and the agent load no planner', () => checkPlannerStaysOut(elsewhere)],
   ['every entry loads as ESM and as CJS', () => loadEntries(packed, elsewhere)],
   ...otherNodes.map((version) => [
     `and on Node ${version}`,

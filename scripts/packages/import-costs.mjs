@@ -62,3 +62,43 @@ export const checkImportCosts = async (folder, say) => {
   }
   return problems;
 };
+
+/** These only read policies. The planner is ten times as large as the code for that. */
+const policyReaders = ['admission-handlers', 'admission', 'node-update', 'node-agent'];
+const policyCeiling = 200_000;
+
+/** The bytes of `rollout` that Node reads for a statement, whether or not they are used. */
+const measureRolloutLoadedBy = async (statement, folder) => {
+  const { metafile } = await build({
+    stdin: { contents: statement, resolveDir: folder },
+    bundle: true,
+    platform: 'node',
+    external: ['@kubernetes/client-node'],
+    metafile: true,
+    write: false,
+    logLevel: 'silent',
+  });
+  return Object.entries(metafile.inputs)
+    .filter(([path]) => path.includes('@gardener-inplace/rollout/'))
+    .reduce((sum, [, { bytes }]) => sum + bytes, 0);
+};
+
+/**
+ * Lists the packages of the webhook and the agent that load the planner.
+ * @param {string} folder a project in which the packages are installed
+ * @returns {Promise<string[]>}
+ */
+export const checkPlannerStaysOut = async (folder) => {
+  const statements = policyReaders.flatMap((name) => [
+    `import '@gardener-inplace/${name}'`,
+    `require('@gardener-inplace/${name}')`,
+  ]);
+  const problems = [];
+  for (const statement of statements) {
+    const bytes = await measureRolloutLoadedBy(statement, folder);
+    if (bytes > policyCeiling) {
+      problems.push(`${statement} loads ${bytes} bytes of rollout; import only rollout/policy`);
+    }
+  }
+  return problems;
+};

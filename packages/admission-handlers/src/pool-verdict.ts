@@ -7,8 +7,7 @@ import {
   requireKnownKeys,
   sameContent,
 } from '@gardener-inplace/api/internal';
-import { checkPolicy, type PolicyError } from '@gardener-inplace/rollout';
-import { policyWarnings } from '@gardener-inplace/rollout/policy';
+import { checkPolicy, type PolicyError, policyWarnings } from '@gardener-inplace/rollout/policy';
 import {
   type FieldError,
   type InPlacePoolReview,

@@ -8,8 +8,7 @@ import {
   withOlderNames,
 } from '@gardener-inplace/api/internal';
 import type { HostReport } from '@gardener-inplace/node-state/agent';
-import { checkPolicy } from '@gardener-inplace/rollout';
-import { resolvePolicy } from '@gardener-inplace/rollout/policy';
+import { checkPolicy, resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { CommandRequest, CommandResult } from '../ports.js';
 
 /**
