@@ -14,6 +14,7 @@ import { pack } from './packages/pack.mjs';
 import { checkPluginAlone } from './packages/plugin-alone.mjs';
 import { readTarballs } from './packages/read-tarballs.mjs';
 import { checkRootDependencies } from './packages/root-package.mjs';
+import { checkTwoCopies } from './packages/two-copies.mjs';
 import { typeCheckConsumers } from './packages/type-check-consumers.mjs';
 import { since } from './stages/duration.mjs';
 
@@ -50,6 +51,7 @@ const steps = (packed) => [
     'every entry type-checks in an ESM and in a CJS consumer',
     () => typeCheckConsumers(packed, elsewhere),
   ],
+  ['two copies of a package work together', () => checkTwoCopies(packed, elsewhere)],
 ];
 
 try {

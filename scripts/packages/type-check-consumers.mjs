@@ -34,10 +34,7 @@ renderTimeline('Rollout', [{ pool: 'gpu', nodes: [], bands: 1 }]);
 
 const compileConsumer = async (packed, folder, types) => {
   const entries = packed.flatMap((pkg) => pkg.entries).filter((entry) => !entry.endsWith('.json'));
-  mkdirSync(join(folder, 'node_modules/@types'), { recursive: true });
-  for (const name of types) {
-    symlinkSync(inRoot('node_modules/@types', name), join(folder, 'node_modules/@types', name));
-  }
+  mkdirSync(folder, { recursive: true });
   const use = (line) =>
     `${entries.map(line).join('\n')}\nexport const used: readonly object[] = [${entries.map((_, index) => `entry${index}`).join(', ')}];\n`;
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ private: true, type: 'module' }));
@@ -51,6 +48,20 @@ const compileConsumer = async (packed, folder, types) => {
   );
   const hasBoth = ['cli', 'rollout'].every((name) => packed.some((each) => each.folder === name));
   writeFileSync(join(folder, 'across.mts'), hasBoth ? acrossPackages : '');
+  return typeCheck(folder, ['esm.mts', 'cjs.cts', 'across.mts'], types);
+};
+
+/**
+ * @param {string} folder
+ * @param {string[]} files
+ * @param {string[]} types the packages of `@types` that the files may use
+ * @returns {Promise<string[]>} the compiler's first errors
+ */
+export const typeCheck = async (folder, files, types) => {
+  mkdirSync(join(folder, 'node_modules/@types'), { recursive: true });
+  for (const name of types) {
+    symlinkSync(inRoot('node_modules/@types', name), join(folder, 'node_modules/@types', name));
+  }
   writeFileSync(
     join(folder, 'tsconfig.json'),
     JSON.stringify({
@@ -63,7 +74,7 @@ const compileConsumer = async (packed, folder, types) => {
         skipLibCheck: false,
         types,
       },
-      files: ['esm.mts', 'cjs.cts', 'across.mts'],
+      files,
     }),
   );
   const { ok, stdout, stderr } = await execute(

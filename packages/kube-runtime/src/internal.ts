@@ -2,6 +2,7 @@
 // tests. A package that imports them depends on the exact version of this one.
 
 export { missingAccess } from './access-review/missing-access.js';
+export { brandError } from './brand.js';
 export { inClusterNamespace } from './client/access/in-cluster.js';
 export { readKubeconfigContexts } from './client/access/kubeconfig-files.js';
 export { hasCertificate } from './client/connection-options.js';

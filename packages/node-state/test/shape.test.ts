@@ -235,22 +235,23 @@ describe('a Node from outside', () => {
     });
   });
 
+  const checked = { [checkedAs]: 'Node', value: candidate, problems: [], metadata: {} };
+
   it('is not checked a second time', () => {
-    expect(
-      decodeNode({ [checkedAs]: 'Node', value: candidate, problems: [], metadata: {} }).phase,
-    ).toBe('Candidate');
+    expect(decodeNode(checked).phase).toBe('Candidate');
   });
 
   it('has no phase if it was read before and is unreadable', () => {
     const problems = [{ path: '', detail: 'expected a Node, not a promise' }];
-    expect(() =>
-      decodeNode({ [checkedAs]: 'Node', value: undefined, problems, metadata: {} }),
-    ).toThrow(new TypeError('expected a Node, not a promise'));
+    expect(() => decodeNode({ ...checked, value: undefined, problems })).toThrow(
+      new TypeError('expected a Node, not a promise'),
+    );
   });
 
   it('is refused if it was read as another kind', () => {
-    expect(() =>
-      decodeNode({ [checkedAs]: 'Pod', value: candidate, problems: [], metadata: {} }),
-    ).toThrow(new TypeError('Expected a Node, but the object was read as a Pod'));
+    const asPod = { ...checked, [checkedAs]: 'Pod' };
+    expect(() => decodeNode(asPod)).toThrow(
+      new TypeError('Expected a Node, but the object was read as a Pod'),
+    );
   });
 });

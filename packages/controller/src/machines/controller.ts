@@ -10,6 +10,7 @@ import {
   type ReconcileReport,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
+import { brandError } from '@gardener-inplace/kube-runtime/internal';
 import type { Decision, PoolPolicy } from '@gardener-inplace/rollout';
 import { requireKnownPolicyKeys } from '@gardener-inplace/rollout/internal';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
@@ -69,6 +70,10 @@ export interface ControllerOptions {
 
 /** The controller stopped because machine-controller-manager is running in the same namespace. */
 export class RivalControllerError extends Error {
+  static {
+    brandError(this, 'RivalControllerError');
+  }
+
   override readonly name = 'RivalControllerError';
   readonly code = 'RIVAL_CONTROLLER';
 

@@ -1,3 +1,4 @@
+import { brandError } from '../brand.js';
 import { clientError, isKubeError } from '../client/error.js';
 import type { CallOptions, KubeClient, KubeObject, Resource } from '../client/port.js';
 import { createBackoff } from '../clock/backoff.js';
@@ -224,6 +225,10 @@ function mergeIntoRules(refusals: readonly Refusal[]): readonly MissingAccess[] 
 
 /** The client's user lacks permissions that the program needs. */
 export class MissingAccessError extends Error {
+  static {
+    brandError(this, 'MissingAccessError');
+  }
+
   override readonly name = 'MissingAccessError';
   readonly code = 'ACCESS_MISSING';
 

@@ -1,3 +1,5 @@
+import { brandError } from '../brand.js';
+
 /**
  * Details of a failed request. For client-side and network failures, `reason` starts with `Client`.
  */
@@ -43,6 +45,10 @@ export interface KubeErrorFacts {
  *   `ClientClosed`.
  */
 export class KubeError extends Error implements KubeErrorFacts {
+  static {
+    brandError(this, 'KubeError');
+  }
+
   override readonly name = 'KubeError';
   readonly code: number;
   readonly reason: string;

@@ -1,9 +1,14 @@
+import { brandError } from '../brand.js';
 import { MissingAccessError } from '../access-review/missing-access.js';
 import { isKubeError, type KubeError } from '../client/error.js';
 import { ConfigError, describeConfigProblem } from '../program/config-error.js';
 
 /** A reason why a program cannot start. `runProgram` prints it and exits with 1. */
 export class StartError extends Error {
+  static {
+    brandError(this, 'StartError');
+  }
+
   override readonly name = 'StartError';
 
   constructor(

@@ -1,3 +1,5 @@
+import { brandError } from '../brand.js';
+
 /** One thing that is wrong with a configuration. */
 export interface ConfigProblem {
   /** The field, for example `policy.order`. Absent if the problem concerns the whole file. */
@@ -18,6 +20,10 @@ export const describeConfigProblem = ({ object, path, detail }: ConfigErrorFacts
 
 /** A configuration cannot be used. The message has one line per problem. */
 export class ConfigError extends Error {
+  static {
+    brandError(this, 'ConfigError');
+  }
+
   override readonly name = 'ConfigError';
   /** Every problem that was found. */
   readonly problems: readonly ConfigErrorFacts[];

@@ -1,3 +1,4 @@
+import { brandError } from '../brand.js';
 import { isKubeError } from '../client/error.js';
 
 /** A reconcile returns nothing if it is done, or a request to requeue. Failures are thrown. */
@@ -21,6 +22,10 @@ export function requestedDelay(result: unknown): number | undefined {
  * changes.
  */
 export class TerminalError extends Error {
+  static {
+    brandError(this, 'TerminalError');
+  }
+
   override readonly name = 'TerminalError';
 }
 

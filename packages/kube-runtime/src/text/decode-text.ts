@@ -1,7 +1,12 @@
 // Turns the bytes of a user's file into text.
+import { brandError } from '../brand.js';
 
 /** A file cannot be read as text. The message gives the cause, and never quotes the file. */
 export class TextError extends Error {
+  static {
+    brandError(this, 'TextError');
+  }
+
   override readonly name = 'TextError';
 
   /**

@@ -1,12 +1,17 @@
 // The main ESM build gives its parser's state a new shape for each text, which makes it four times
 // slower on Node 20.
 import { type Event, parseEvents, YAMLException } from 'js-yaml/browser';
+import { brandError } from '../brand.js';
 
 const listItemOrKey = /^\s*(?:- |[\w./-]+:(?:\s|$))/;
 const blankOrComment = /^\s*(?:#|$)/;
 
 /** A mistake in YAML. It never quotes the text, which may hold a credential. */
 export class YamlError extends SyntaxError {
+  static {
+    brandError(this, 'YamlError');
+  }
+
   override readonly name = 'YamlError';
 
   /**

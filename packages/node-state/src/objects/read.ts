@@ -79,13 +79,13 @@ type Kind = 'MachineDeployment' | 'MachineSet' | 'Machine' | 'Node' | 'Pod' | 'P
 
 /**
  * The key that marks an object as checked. It is a symbol, so that JSON cannot forge it, and it is
- * registered, so that the ESM and CommonJS builds share it.
+ * registered, so that all copies of this package share it.
  */
 export const checkedAs: unique symbol = Symbol.for('gardener-inplace.checked-object');
 
+// The type leaves out `checkedAs`, because TypeScript tells the symbols of two versions apart.
 /** The result of `readObject` in `@gardener-inplace/rollout/reading`. */
 export interface CheckedObject<T> extends Reading<T> {
-  readonly [checkedAs]: Kind;
   /**
    * The readable metadata. It is there even if the object as a whole is unreadable, so a cache can
    * always file it.
@@ -137,7 +137,7 @@ export function readingOf<T>(kind: Kind, shape: Shape, input: unknown): Reading<
     };
   }
 
-  const checkedKind = (input as Partial<CheckedObject<unknown>>)[checkedAs];
+  const checkedKind = (input as { readonly [checkedAs]?: Kind })[checkedAs];
   if (checkedKind === undefined) {
     const problem = kindProblem(input, kind);
     if (problem === undefined) return readAs(input, shape);

@@ -1,4 +1,5 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
+import { brandError } from '@gardener-inplace/kube-runtime/internal';
 import type { UnitState } from '../ports.js';
 
 type ProblemCode =
@@ -116,6 +117,10 @@ export interface Problem {
 
 /** An error that knows how it is shown on the Node. Its message is the problem's `detail`. */
 export class ProblemError extends Error {
+  static {
+    brandError(this, 'ProblemError');
+  }
+
   readonly problem: Problem;
 
   constructor(problem: Problem, options?: ErrorOptions) {
@@ -138,6 +143,10 @@ export const unitProblem = (code: UnitCode, unit: string, detail: string): Probl
 
 /** The wait for a job has ended, but systemd is still working on it. */
 export class UnitBusy extends ProblemError {
+  static {
+    brandError(this, 'UnitBusy');
+  }
+
   readonly state: UnitState;
 
   constructor(state: UnitState, verb = 'restart') {

@@ -53,12 +53,9 @@ export function readObject<Kind extends keyof Kinds>(
     throw new TypeError(`readObject: kind must be one of ${Object.keys(shapes).join(', ')}`);
   }
   const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], input);
-  return {
-    value,
-    problems,
-    metadata: value?.metadata ?? readableMetadata(input),
-    [checkedAs]: kind,
-  };
+  const metadata = value?.metadata ?? readableMetadata(input);
+  const checked = { value, problems, metadata, [checkedAs]: kind };
+  return checked;
 }
 
 /**

@@ -12,8 +12,8 @@ type Read<List, Result> = (list: List) => Result;
 type SharedReading = <List, Result>(read: Read<List, Result>) => Read<List, Result>;
 
 /**
- * It is a symbol, so that a spread keeps it and JSON cannot forge it. It is registered, so that the
- * ESM and CommonJS builds share it.
+ * It is a symbol, so that a spread keeps it and JSON cannot forge it. It is registered, so that all
+ * copies of this package share it.
  */
 const readingKey = Symbol.for('gardener-inplace.shared-reading');
 

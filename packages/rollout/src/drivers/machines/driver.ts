@@ -31,7 +31,12 @@ import {
 } from './missing-nodes.js';
 import { describeOutages, surgeBlocker } from './outages.js';
 import { decidePreservation, whyPreserved } from './preservation.js';
-import { CheckedSnapshot, type PoolSnapshot, type SnapshotInput } from './snapshot.js';
+import {
+  type CheckedSnapshot,
+  isCheckedSnapshot,
+  type PoolSnapshot,
+  type SnapshotInput,
+} from './snapshot.js';
 import { markMachineUpdating, mirrorOnMachine } from './steps/machine-phase.js';
 import { judgeSuccess, whyUnconfirmed } from './success.js';
 import { followTargets } from './targets.js';
@@ -73,7 +78,7 @@ export function getOrCreateContext(
   now: string,
 ): StepContext {
   // `data.fits` accepts only plain data. A policy with a function has no JSON to serve as its key.
-  const isCacheable = snapshot instanceof CheckedSnapshot && data.fits(configuredPolicy);
+  const isCacheable = isCheckedSnapshot(snapshot) && data.fits(configuredPolicy);
   if (!isCacheable) return createContext(snapshot, configuredPolicy, now);
 
   const key = now + JSON.stringify(configuredPolicy);

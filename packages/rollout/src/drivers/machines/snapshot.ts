@@ -145,6 +145,7 @@ export type SnapshotObjects = Input<Omit<PoolSnapshot, keyof ObjectLists>> & {
     | (List extends 'pods' | 'otherPods' | 'otherNodes' | 'budgets' ? undefined : never);
 };
 
+/** It is registered, so that all copies of this package share it. */
 const isChecked: unique symbol = Symbol.for('gardener-inplace.checked-snapshot');
 
 /**
@@ -165,7 +166,12 @@ export class CheckedSnapshot {
     this.isUnclear = isUnclear;
   }
 
-  /** This is a getter on the prototype, so that a modified copy does not pass as checked. */
+  /**
+   * This is a getter on the prototype, so that a modified copy does not pass as checked. The
+   * declarations leave it out, because TypeScript tells the symbols of two versions apart.
+   *
+   * @internal
+   */
   get [isChecked](): true {
     return true;
   }
@@ -189,11 +195,15 @@ export type SnapshotInput = SnapshotObjects | CheckedSnapshot;
  */
 export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   requireKind(input, 'snapshot');
-  if (isChecked in input) return input;
+  if (isCheckedSnapshot(input)) return input;
 
   requireLists(input);
   return checkObjects(input);
 }
+
+/** Unlike `instanceof`, it also recognizes a snapshot that another copy of this package has read. */
+export const isCheckedSnapshot = (input: unknown): input is CheckedSnapshot =>
+  typeof input === 'object' && input !== null && isChecked in input;
 
 const fieldNames = [
   ...requiredLists,
