@@ -207,19 +207,19 @@ importers:
   packages/admission:
     dependencies:
       '@gardener-inplace/admission-handlers':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../admission-handlers
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../declared-features
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../kube-runtime
       '@gardener-inplace/validation':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../validation
       '@peculiar/x509':
         specifier: ^2.2.0
@@ -235,7 +235,7 @@ importers:
   packages/admission-handlers:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
@@ -244,7 +244,7 @@ importers:
         specifier: workspace:^
         version: link:../rollout
       '@gardener-inplace/validation':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../validation
 
   packages/api:
@@ -284,10 +284,10 @@ importers:
         specifier: workspace:^
         version: link:../node-agent
       '@gardener-inplace/node-state':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../node-state
       '@gardener-inplace/rollout':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../rollout
       '@gardener-inplace/simulation':
         specifier: workspace:^
@@ -311,19 +311,19 @@ importers:
         specifier: workspace:^
         version: link:../admission-handlers
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../declared-features
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../node-state
       '@gardener-inplace/rollout':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../rollout
     devDependencies:
       '@gardener-inplace/simulation':
@@ -336,7 +336,7 @@ importers:
   packages/declared-features:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
 
   packages/kube-runtime:
@@ -373,19 +373,19 @@ importers:
   packages/node-agent:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../node-state
       '@gardener-inplace/node-update':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../node-update
       '@gardener-inplace/worker-pool':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../worker-pool
       '@peculiar/x509':
         specifier: ^2.2.0
@@ -404,16 +404,16 @@ importers:
   packages/node-state:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
 
   packages/node-update:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
         specifier: workspace:^
@@ -422,7 +422,7 @@ importers:
         specifier: workspace:^
         version: link:../rollout
       '@gardener-inplace/worker-pool':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../worker-pool
       smol-toml:
         specifier: ^1.9.1
@@ -441,7 +441,7 @@ importers:
   packages/rollout:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
       '@gardener-inplace/node-state':
         specifier: workspace:*
@@ -457,19 +457,19 @@ importers:
   packages/simulation:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../declared-features
       '@gardener-inplace/kube-runtime':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
         specifier: workspace:^
         version: link:../node-state
       '@gardener-inplace/worker-pool':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../worker-pool
       '@peculiar/x509':
         specifier: ^2.2.0
@@ -485,7 +485,7 @@ importers:
   packages/test-cluster:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
       js-yaml:
         specifier: ^5.6.1
@@ -507,19 +507,19 @@ importers:
   packages/validation:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
 
   packages/worker-pool:
     dependencies:
       '@gardener-inplace/api':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../api
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../declared-features
       '@gardener-inplace/validation':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../validation
       '@noble/hashes':
         specifier: ^2.4.0
@@ -910,6 +910,12 @@ importers:
 
   tools/public-api:
     dependencies:
+      '@changesets/read':
+        specifier: 0.6.7
+        version: 0.6.7
+      typescript:
+        specifier: 5.9.3
+        version: 5.9.3
       yaml:
         specifier: ^2.9.1
         version: 2.9.1

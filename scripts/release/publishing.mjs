@@ -40,10 +40,7 @@ export const setVersions = async ({ repository }) => {
     /has no dry run/,
   );
   await runIn(repository, ['npm', 'run', 'release:version']);
-  for (const { folder, name, manifest } of published()) {
-    if (manifest.version === '0.0.0') {
-      assert.equal(manifestIn(repository, folder).version, '0.1.0', `${name} must start at 0.1.0`);
-    }
+  for (const { folder, name } of published()) {
     assert.notEqual(
       changelogEntry(repository, folder),
       '',
@@ -107,27 +104,28 @@ export const publish = async ({ repository, registry, npmrc }) => {
 };
 
 /**
- * A fix to a package in the middle of the graph must release neither its dependencies nor its
- * dependents, but the programs, which contain it. That holds only for a package whose entry
- * `internal` no library imports, because such a library depends on the exact version.
+ * Nearly every package depends on `api`, and imports its `internal` entry. A fix to it must release
+ * no other library, but the programs, which contain it.
  * @param {Sandbox} sandbox
  */
 export const publishFix = async ({ repository, registry, project }) => {
-  const name = `${scope}/declared-features`;
+  const name = `${scope}/api`;
   const before = await releasesIn(registry);
-  const next = ['declared-features', ...programs].map(
+  const next = ['api', ...programs].map(
     (folder) =>
       `${scope}/${folder}@${manifestIn(repository, folder).version.replace(/\d+$/, (patch) => String(Number(patch) + 1))}`,
   );
-  appendFileSync(
-    join(repository, 'packages/declared-features/src/index.ts'),
-    "export const rehearsal = 'fixed';\n",
-  );
+  const release = () => runIn(repository, ['npm', 'run', 'release:version']);
+  const entry = 'packages/api/src/internal.ts';
+  const source = readFileSync(join(repository, entry), 'utf8');
+
+  writeFiles(repository, { [entry]: `${source}export const rehearsal = 'fixed';\n` });
+  await assert.rejects(release(), /rehearsal is new; add a patch changeset/);
   writeFiles(repository, {
     '.changeset/fix.md': `---\n'${name}': patch\n---\n\nA rehearsed fix.\n`,
   });
-  await commitAll(repository, 'Fix declared-features');
-  await runIn(repository, ['npm', 'run', 'release:version']);
+  await commitAll(repository, 'Fix api');
+  await release();
   await commitAll(repository, 'Release the fix');
   await publishAsWorkflow(repository, registry, 12);
   assert.deepEqual(await releasesIn(registry), sorted([...before, ...next]));
@@ -138,11 +136,22 @@ export const publishFix = async ({ repository, registry, project }) => {
     ),
   );
 
+  // A library that was not released again gets the fix.
   const user = project('after-fix');
   await runIn(user, ['npm', 'install', '--prefer-online', `${scope}/worker-pool`]);
-  assert.equal(await runIn(user, ['node', '--print', `require('${name}').rehearsal`]), 'fixed\n');
+  assert.equal(
+    await runIn(user, ['node', '--print', `require('${name}/internal').rehearsal`]),
+    'fixed\n',
+  );
   assert.match(
     readFileSync(join(user, 'node_modules', name, 'CHANGELOG.md'), 'utf8'),
     /A rehearsed fix/,
   );
+
+  // Now that the name is released, a patch cannot take it away.
+  writeFiles(repository, {
+    [entry]: source,
+    '.changeset/undo.md': `---\n'${name}': patch\n---\n\nA rehearsed break.\n`,
+  });
+  await assert.rejects(release(), /rehearsal is gone; add a minor changeset/);
 };

@@ -101,7 +101,7 @@ const stepsFor = (all, previous) => [
     stepWith(previous, `an InPlacePool with ${mix.title}`, mixWith(previous, mix)),
   ),
   ...(all ? extraSteps : []),
-  { title: 'a second release publishes only what changed', run: publishFix },
+  { title: 'a patch to api releases only api and the programs', run: publishFix },
 ];
 
 const reportFailure = (error) => {

@@ -1,13 +1,14 @@
 // `npm run release:version`: turns the changesets into versions and changelogs, and gives the chart
-// the version of the programs.
+// the version of the programs. It checks the exports against the changesets first, and records them
+// for the next release.
 //
 // The plugin inlines our other packages, so it gets a patch whenever one of them is released.
 // Merge nothing else until the release is published, because the changelogs would not mention it.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { inlinedIn } from '../packages/inlined.mjs';
 import { findPnpm, published } from '../packages/pack.mjs';
-import { install } from '../stages/install.mjs';
-import { inRoot } from '../stages/root.mjs';
+import { build } from '../stages/build.mjs';
+import { inRoot, root, workspacesIn } from '../stages/root.mjs';
 import { asCommand, mustRun } from './command.mjs';
 import { changesets, chartFolder, programVersion, readChart, versionedChart } from './versions.mjs';
 
@@ -35,6 +36,9 @@ const addChangesetsForInlined = () => {
   }
 };
 
+const runApiCheck = (...args) =>
+  mustRun(process.execPath, [inRoot('tools/public-api/dist/main.js'), ...args]);
+
 await asCommand(async () => {
   // Without a `--`, npm takes --dry-run for its own, and runs the script anyway.
   if (process.argv.length > 2 || process.env.npm_config_dry_run === 'true') {
@@ -42,9 +46,12 @@ await asCommand(async () => {
       'release:version takes no arguments, and has no dry run. See docs/maintainers/releasing.md.',
     );
   }
-  if ((await install()) !== 0) throw new Error('The dependencies could not be installed.');
+  const projects = ['tools/public-api', ...workspacesIn('packages')];
+  if ((await build({ projects, types: true })) !== 0) throw new Error('The build has failed.');
+  await runApiCheck();
   addChangesetsForInlined();
   await mustRun(inRoot('node_modules/.bin/changeset'), ['version']);
+  await runApiCheck('--record-exports', root);
   await mustRun(await findPnpm(), ['install', '--lockfile-only']);
   writeFileSync(inRoot(chartFolder, 'Chart.yaml'), versionedChart(readChart(), programVersion()));
   console.log(`The programs, the image and the chart have version ${programVersion()}.`);

@@ -67,7 +67,7 @@ export const checks = {
     run: (_args, stdio) => checkGenerated(stdio),
   },
   api: {
-    about: 'no command, flag, configuration key or HTTP path of the latest release is lost',
+    about: 'no command, flag, key or path of the latest release is lost; exports have changesets',
     run: programCheck('tools/public-api/dist/main.js'),
   },
   floors: {

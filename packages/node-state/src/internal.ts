@@ -1,6 +1,7 @@
-// Unsupported: any release may change these names. They are for our own packages, which depend on
-// the exact version of this one. A function that has the same name as a public one takes objects
-// that are already checked.
+// Unsupported for users. These names are for this project's other packages and tests, and follow
+// semantic versioning between the packages: see tools/public-api/README.md.
+//
+// A function that has the same name as a public one takes objects that are already checked.
 
 export {
   decodeNode,

@@ -1,5 +1,5 @@
-// Unsupported: any release may change these names. They are for `node-agent`, which depends on the
-// exact version of this package.
+// Unsupported for users. These names are for this project's other packages and tests, and follow
+// semantic versioning between the packages: see tools/public-api/README.md.
 
 export { createNotifier, type Notifier } from './agent/notifier.js';
 export { writeFirstKubeconfig } from './credentials/first-kubeconfig.js';

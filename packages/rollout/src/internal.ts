@@ -1,5 +1,5 @@
-// Unsupported: any release may change these names. They are for this project's other packages and
-// tests. A package that imports them depends on the exact version of this one.
+// Unsupported for users. These names are for this project's other packages and tests, and follow
+// semantic versioning between the packages: see tools/public-api/README.md.
 
 // Decisions of the controller and the plugin. Their arguments are not checked.
 export {

@@ -1,4 +1,4 @@
-/** Something that the latest release offers, and today's programs don't. */
+/** Something in which today's packages differ from the latest release. */
 export interface Difference {
   /** For example `kubectl inplace status`, or `configuration of controller`. */
   readonly place: string;
