@@ -44,11 +44,17 @@ export function sizeProblems(pages: readonly Page[]): string[] {
     .filter(
       ({ path, lines }) => path.startsWith('docs/') && !lines[0]?.startsWith('<!-- Generated'),
     )
-    .flatMap(({ lines }) => lines.join(' ').match(/\S+/g) ?? []).length;
+    .flatMap((page) => withoutUpgradeSteps(page).join(' ').match(/\S+/g) ?? []).length;
   if (words <= maxWords) return [];
   return [
     `docs/: the hand-written pages have ${words} words; the limit is ${maxWords}. Move facts to the reference or the code, as docs/maintainers/documentation.md says`,
   ];
+}
+
+/** The sections of the versions end that page. A user reads only a few of them, and only once. */
+function withoutUpgradeSteps({ path, lines }: Page): readonly string[] {
+  const firstVersion = lines.findIndex((line) => /^## \d+\.\d+\.\d+$/.test(line));
+  return path === 'docs/upgrading.md' && firstVersion >= 0 ? lines.slice(0, firstVersion) : lines;
 }
 
 /** Markdown cannot wrap the row of a table, and its cells need room for whole sentences. */

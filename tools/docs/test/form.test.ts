@@ -76,6 +76,9 @@ it.each([
   ['docs/b.md', '', 1],
   ['docs/maintainers/b.md', '', 1],
   ['docs/reference/b.md', '<!-- Generated from c -->\n', 0],
+  ['docs/upgrading.md', '', 1],
+  ['docs/upgrading.md', '## 0.1.0\n', 0],
+  ['docs/b.md', '## 0.1.0\n', 1],
   ['examples/b/README.md', '', 0],
 ])('beside 40,000 words, one more in %s after %j gives %i problems', (path, head, count) => {
   const full = parsePage('docs/a.md', 'two words\n'.repeat(20_000));
