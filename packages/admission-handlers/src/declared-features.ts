@@ -54,6 +54,12 @@ export function misspeltGates(featureGates: unknown): readonly string[] {
  * @throws TypeError if an option is missing, the version is invalid, or an option or a gate is
  *   misspelt.
  * @source KEP-5328
+ * @example
+ * const handler = declaredFeaturesHandler({
+ *   nodes: cache.nodes,
+ *   isReady: () => cache.hasSynced,
+ *   server: { version: '1.36.2' },
+ * });
  */
 export function declaredFeaturesHandler(options: HandlerInput): Handler {
   requireKnownKeys(options, ['nodes', 'isReady', 'server'], 'option');

@@ -80,15 +80,14 @@ const gardenerGroup = 'core.gardener.cloud';
  * that the Shoot names, a new Shoot and every change of the spec are refused, unless the Shoot is
  * being deleted. Strict and custom rules spare Gardener's maintenance, as in `judgeShoot`.
  *
- * ```ts
+ * @throws TypeError without `cloudProfileOf`, for an unknown or mistyped option, and for a misspelt
+ *   gate.
+ * @example
  * const handler = shootHandler({
  *   cloudProfileOf,
  *   featureGates: { InPlaceNodeUpdates: true },
  *   rules: [ourRule],
  * });
- * ```
- * @throws TypeError without `cloudProfileOf`, for an unknown or mistyped option, and for a misspelt
- *   gate.
  */
 export function shootHandler(options: AnyShootHandlerOptions): Handler {
   const { cloudProfileOf, optionsOf = () => ({}), ...fixed } = options ?? {};
@@ -155,6 +154,8 @@ const needsProfile = ({ shoot, old }: ShootChange): boolean =>
  * Judges the Kubernetes and machine image versions of CloudProfiles.
  *
  * @throws TypeError for an unknown or mistyped option, and for a misspelt gate.
+ * @example
+ * const answer = await answerReview(review, cloudProfileHandler());
  */
 export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler {
   const readOptions = createOptionsReader(optionsOf);
@@ -175,6 +176,10 @@ export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler 
  * @param parentOf looks up the parent. If the result is undefined or has another name, the profile
  *   is refused.
  * @throws TypeError as `cloudProfileHandler` does.
+ * @example
+ * const handler = namespacedCloudProfileHandler(({ spec }) =>
+ *   cloudProfiles.find(({ metadata }) => metadata?.name === spec?.parent?.name),
+ * );
  */
 export function namespacedCloudProfileHandler(
   parentOf: (
@@ -208,6 +213,8 @@ export function namespacedCloudProfileHandler(
  * rules.
  *
  * @throws TypeError as `cloudProfileHandler` does.
+ * @example
+ * const answer = await answerReview(review, machineDeploymentHandler());
  */
 export function machineDeploymentHandler(optionsOf: OptionsOf = () => ({})): Handler {
   const readOptions = createOptionsReader(optionsOf);

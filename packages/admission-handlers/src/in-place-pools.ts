@@ -15,6 +15,8 @@ const judgedAloneWarning =
  *
  * @param surroundingsOf reads the nodes and pools. If the result is undefined, the pool is judged
  *   alone, with a warning.
+ * @example
+ * const handler = inPlacePoolHandler(() => ({ pools, nodes }));
  */
 export function inPlacePoolHandler(
   surroundingsOf: () =>

@@ -28,10 +28,9 @@ export interface InPlacePoolVerdict extends InPlacePoolReview {
  * Judges an InPlacePool with its policy, as `kubectl inplace validate`, the webhook and the
  * controller do. It never throws on a malformed pool.
  *
- * ```ts
- * const { newErrors, warnings } = judgeInPlacePool(pool, { old, pools, nodes });
- * ```
  * @throws TypeError if an option is unknown
+ * @example
+ * const { newErrors, warnings } = judgeInPlacePool(pool, { old, pools, nodes });
  */
 export function judgeInPlacePool(
   given: Input<InPlacePool>,

@@ -176,6 +176,11 @@ export const parseAdmissionConfig = async (
   name: string,
 ): Promise<AdmissionConfig> => configFormat.parse(content, name);
 
-/** Reads and checks the webhook's configuration file. */
+/**
+ * Reads and checks the webhook's configuration file.
+ *
+ * @example
+ * const { kubernetesVersion } = await readAdmissionConfig('admission.yaml');
+ */
 export const readAdmissionConfig = async (path: string): Promise<AdmissionConfig> =>
   parseAdmissionConfig(await readConfigFile(path), path);

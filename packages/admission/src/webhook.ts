@@ -78,6 +78,9 @@ export interface Webhook {
  *
  * @throws TypeError if `questions` is invalid, an option is unknown or mistyped, or a gate is
  *   misspelt.
+ * @example
+ * const webhook = startWebhook({ client, log, server: { version: '1.36.2' } }, signal);
+ * await startAdmissionServer({ routes: webhook.routes, isReady: webhook.hasSynced, tls, log });
  */
 export function startWebhook(options: WebhookOptions, signal: AbortSignal): Webhook {
   requireKnownKeys(options, optionNames, 'option');

@@ -5,11 +5,10 @@ import type { FileObject } from './files/file-object.js';
  * Reads the objects in a YAML or JSON file, or in a folder, as kubectl reads them. Each object can
  * report the line of any of its fields.
  *
- * ```ts
+ * @throws an Error with a `code`, such as `NOT_YAML`, and `facts: { where, detail, help }`.
+ * @example
  * const [shoot] = await readManifests('shoot.yaml');
  * shoot.where('spec.region'); // 'shoot.yaml:9'
- * ```
- * @throws an Error with a `code`, such as `NOT_YAML`, and `facts: { where, detail, help }`.
  */
 export const readManifests = async (
   path: string,

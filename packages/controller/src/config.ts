@@ -117,7 +117,12 @@ export async function parseControllerConfig(
   return policy.ok ? ({ ...config, policy: policy.value } as ControllerConfig) : config;
 }
 
-/** Reads and checks the controller's configuration file. */
+/**
+ * Reads and checks the controller's configuration file.
+ *
+ * @example
+ * const config = await readControllerConfig('controller.yaml');
+ */
 export const readControllerConfig = async (path: string): Promise<ControllerConfig> =>
   parseControllerConfig(await readConfigFile(path), path);
 

@@ -16,14 +16,13 @@ const configurationKeys = ['featureGates', 'runtimeFeatures', 'cpuManagerPolicy'
  * An explicit `NodeDeclaredFeatures: false` means nothing is declared, except from 1.37 on, where
  * it is ignored.
  *
- * ```ts
- * discover({ kubeletVersion: '1.36.2', featureGates: { ExtendWebSocketsToKubelet: false } });
- * // the default features of 1.36, without 'ExtendWebSocketsToKubelet'
- * ```
  * @param registry which features the kubelet knows; by default those of its version, and the latest
  *   without one
  * @throws TypeError for a misspelt key, gate or runtime flag, and for an invalid version.
  * @source KEP-5328 "Discovery"
+ * @example
+ * discover({ kubeletVersion: '1.36.2', featureGates: { ExtendWebSocketsToKubelet: false } });
+ * // the default features of 1.36, without 'ExtendWebSocketsToKubelet'
  */
 export function discover(
   configuration: NodeConfiguration,

@@ -36,11 +36,6 @@ const schedulingFeatures: ReadonlyMap<Registry, readonly Feature[]> = new Map(
  * Infers which features a node must declare to run a pod. They follow from its spec and, from 1.38
  * on, from the device resources in the status of a pod that was already scheduled.
  *
- * ```ts
- * const required = requiredForScheduling(pod, '1.36.2');
- * const answer = required.ok ? matchNode(required.value, node) : required;
- * const fits = answer.ok && answer.value.isMatch;
- * ```
  * @param pod a Pod, or the pod template of a workload. Returns the error `WRONG_KIND` for
  *   anything else, and `FIELD_DROPPED` if its client-node class lacks a field that a feature reads.
  * @param targetVersion the version of the calling scheduler or kubelet. Features past their
@@ -48,6 +43,10 @@ const schedulingFeatures: ReadonlyMap<Registry, readonly Feature[]> = new Map(
  *   `VERSION_UNPARSABLE` for a missing or invalid version.
  * @param registry default: the features of that version
  * @source KEP-5328 "Inference"
+ * @example
+ * const required = requiredForScheduling(pod, '1.36.2');
+ * const answer = required.ok ? matchNode(required.value, node) : required;
+ * const fits = answer.ok && answer.value.isMatch;
  */
 export function requiredForScheduling(
   pod: Input<Pod>,
@@ -68,12 +67,11 @@ export function requiredForScheduling(
  * Infers from the old and new pod which features the node must declare to apply the update. From
  * 1.38 on, these include the features that the new pod needs to run and the old one did not.
  *
- * ```ts
- * requiredForUpdate(podWith({ cpu: '1' }), podWith({ cpu: '2' }), '1.36.2');
- * // { ok: true, value: ['InPlacePodLevelResourcesVerticalScaling'] }
- * ```
  * @param targetVersion and `registry`: as for `requiredForScheduling`
  * @source KEP-5328 "Inference"
+ * @example
+ * requiredForUpdate(podWith({ cpu: '1' }), podWith({ cpu: '2' }), '1.36.2');
+ * // { ok: true, value: ['InPlacePodLevelResourcesVerticalScaling'] }
  */
 export function requiredForUpdate(
   oldPod: Input<Pod>,

@@ -61,9 +61,8 @@ export function match(
  * for a promise, text, a list or another kind, and `FIELD_DROPPED` if the node's client-node class
  * lacks `declaredFeatures`.
  *
- * ```ts
+ * @example
  * matchNode(['A'], undefined); // { ok: false, error: { code: 'NODE_MISSING', … } }
- * ```
  */
 export function matchNode(
   required: readonly string[],

@@ -18,7 +18,8 @@ import type { TestCluster, TestClusterOptions } from './test-cluster.js';
 import { createWatchHub } from './watch/watch-hub.js';
 
 /**
- * Starts an API server in memory.
+ * Starts an API server in memory. To make requests slow or fail, pass a {@link Fault} to its
+ * `faults.add`.
  *
  * It serves the built-in kinds that node updates use, Gardener's kinds, and any CRD that you
  * create, in its storage version. It has the subresources `status`, `eviction`, `binding`,

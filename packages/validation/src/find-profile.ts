@@ -19,11 +19,10 @@ type Lookup = (reference: ProfileReference) => Profile | undefined;
  * it is not there. As in Gardener, a stored NamespacedCloudProfile counts by its status. One
  * without a status is merged with its parent, if that is there too.
  *
- * ```ts
- * judgeShoot({ shoot, cloudProfile: findCloudProfile(shoot, profiles) }, { now });
- * ```
  * @param profiles CloudProfiles and NamespacedCloudProfiles, or a function that looks one up
  * @throws TypeError if `shoot` is not a Shoot, or `profiles` is neither a list nor a function.
+ * @example
+ * judgeShoot({ shoot, cloudProfile: findCloudProfile(shoot, profiles) }, { now });
  */
 export function findCloudProfile(
   shoot: Input<Shoot>,

@@ -90,16 +90,15 @@ const noRefusals: Refusals = { refusals: {}, versionErrors: [] };
  * `spec.policy`. For the whole verdict, call `judgeInPlacePool` of
  * `@gardener-inplace/admission-handlers`.
  *
- * ```ts
+ * @throws TypeError if an option is unknown, `pools` or `nodes` is not an array, or a node is of
+ *   another kind
+ * @example
  * const { errors, warnings, refusals } = reviewInPlacePool(pool, {
  *   pools,
  *   nodes,
  *   serverVersion: 'v1.33.4',
  *   namespace: 'gardener-inplace',
  * });
- * ```
- * @throws TypeError if an option is unknown, `pools` or `nodes` is not an array, or a node is of
- *   another kind
  */
 export function reviewInPlacePool(
   input: Input<InPlacePool>,

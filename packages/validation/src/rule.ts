@@ -133,6 +133,16 @@ export const invalid = createReporter('Invalid');
  * Reports a well-formed value that is not allowed in this state or combination. Return it from the
  * `check` of a custom rule; `invalid`, `required`, `duplicate` and `notSupported` report the other
  * error types.
+ *
+ * @example
+ * const rule: ShootRule = {
+ *   id: 'OURS-01',
+ *   sentence: 'pool {pool} must be updated in place',
+ *   check: ({ pairs }) =>
+ *     pairs
+ *       .filter(({ pool }) => !pool.isInPlace)
+ *       .map(({ pool }) => forbidden(pool.path, undefined, { pool: pool.name })),
+ * };
  */
 export const forbidden = createReporter('Forbidden');
 /** Reports a missing value. */

@@ -57,13 +57,12 @@ const maximumValueLength = 120;
 /**
  * Converts errors to a `metav1.Status` with code 422, reason `Invalid` and one cause per error.
  *
- * ```ts
+ * @example
  * toStatus(
  *   { kind: 'Shoot', group: 'core.gardener.cloud' },
  *   'crazy-botany',
  *   judgeShoot({ old, shoot }, { now }).errors,
  * );
- * ```
  */
 export function toStatus(
   kind: string | StatusKind,

@@ -89,6 +89,8 @@ function errorsOfVerdict(
  * versions in a new profile are checked too, although Gardener's API server drops them unchecked.
  *
  * @throws TypeError without `now`, for an update or if the answer depends on the date.
+ * @example
+ * const errors = validateCloudProfile(cloudProfile, { now: new Date() });
  */
 export function validateCloudProfile(
   profile: Input<CloudProfile>,
@@ -122,6 +124,8 @@ function checkAtTime(
  * Validates the versions of a NamespacedCloudProfile against its parent. Pass `old` for an update.
  *
  * @throws TypeError without `now`, for an update or if the answer depends on the date.
+ * @example
+ * const errors = validateNamespacedCloudProfile({ profile, parent }, { now: new Date() });
  */
 export function validateNamespacedCloudProfile(
   request: {
@@ -156,6 +160,8 @@ export function validateNamespacedCloudProfile(
  * rules.
  *
  * @source machine-controller-manager ValidateMachineDeployment
+ * @example
+ * const errors = validateMachineDeployment(machineDeployment);
  */
 export function validateMachineDeployment(
   machineDeployment: Input<MachineDeployment>,

@@ -41,12 +41,11 @@ export interface ShootJudgement {
  *
  * Only Gardener checks seeds, networking and DNS. ShootTemplates are not supported.
  *
- * ```ts
- * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
- * ```
  * @throws TypeError if `shoot` or `now` is missing, or an option or a member of the request is
  *   unknown or of another type. Malformed objects never throw: a promise, text, a list or another
  *   kind is an error of the structure.
+ * @example
+ * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
  */
 export function judgeShoot(
   request: ShootRequest,

@@ -68,10 +68,9 @@ export type Input<T> = T extends string
  * are left out. Returns the value itself if there is nothing to convert, and a copy otherwise. It
  * validates nothing and never throws; an invalid Date becomes the string `Invalid Date`.
  *
- * ```ts
+ * @example
  * toPlain<Pod>({ metadata: { deletionTimestamp: new Date(0) } });
  * // { metadata: { deletionTimestamp: '1970-01-01T00:00:00Z' } }
- * ```
  */
 export function toPlain<T = unknown>(value: Input<T> | T): T;
 export function toPlain(value: unknown): unknown {

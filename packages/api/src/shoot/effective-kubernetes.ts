@@ -10,6 +10,8 @@ import type { ShootWorker } from '../kinds/shoot-worker.js';
  * set.
  *
  * @source Gardener, `CalculateEffectiveKubernetesVersion`
+ * @example
+ * shoot.spec.provider.workers?.map((pool) => effectiveKubernetesVersion(shoot, pool));
  */
 export function effectiveKubernetesVersion(
   shoot: Input<Shoot>,

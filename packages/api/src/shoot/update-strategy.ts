@@ -5,6 +5,9 @@
  * not.
  *
  * @source Gardener, `IsUpdateStrategyInPlace`
+ * @example
+ * isInPlace('ManualInPlaceUpdate'); // true
+ * isInPlace('AutoRollingUpdate'); // false
  */
 export const isInPlace = (
   strategy: string | null | undefined,

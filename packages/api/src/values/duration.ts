@@ -75,9 +75,8 @@ export function simpleDuration(text: string): number | undefined {
 /**
  * A duration in milliseconds, with a fraction where there is one.
  *
- * ```ts
+ * @example
  * durationMilliseconds('20m'); // { ok: true, value: 1200000 }
- * ```
  */
 export function durationMilliseconds(text: string): Result<number> {
   const milliseconds = simpleDuration(text);

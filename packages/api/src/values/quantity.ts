@@ -49,10 +49,9 @@ const toNano = (digits: bigint, power: number): bigint =>
  * at most 1000 characters; beyond nine decimal places it is rounded away from zero. Unlike
  * upstream, amounts above 2^63 - 1 are not capped.
  *
- * ```ts
- * parseQuantity('1.5Gi'); // { ok: true, value: { nano: 1610612736000000000n, format: 'binary' } }
- * ```
  * @source Kubernetes resource quantity grammar
+ * @example
+ * parseQuantity('1.5Gi'); // { ok: true, value: { nano: 1610612736000000000n, format: 'binary' } }
  */
 export function parseQuantity(text: string | number): Result<Quantity> {
   if (typeof text === 'string' && text.length > longestText) {

@@ -13,11 +13,10 @@ export type VersionOperator = '<' | '<=' | '>' | '>=' | '=';
  * are 0. The left side is a version (see `parseVersion`); its missing parts are always 0. Use it to
  * decide as Gardener would; to sort, use `orderVersions`.
  *
- * ```ts
+ * @source Gardener, `CompareVersions`
+ * @example
  * comparisonResult('1592.1.9', '<=', '1592.1'); // { ok: true, value: true }
  * comparisonResult('1592.1.9', '<=', '1592.1.0'); // { ok: true, value: false }
- * ```
- * @source Gardener, `CompareVersions`
  */
 export function comparisonResult(a: string, operator: VersionOperator, b: string): Result<boolean> {
   if (typeof operator !== 'string' || !Object.hasOwn(comparisons, operator)) {
@@ -51,10 +50,9 @@ export function minorSkipResult(from: string, to: string): Result<boolean> {
  * A total order for sorting: by numbers alone, missing parts are 0, versions that differ only in a
  * suffix are equal. To decide as Gardener would, use `comparisonResult`.
  *
- * ```ts
- * orderVersions('1592.1', '1592.1.3'); // { ok: true, value: -1 }
- * ```
  * @source Gardener, `Normalize` in pkg/utils/version
+ * @example
+ * orderVersions('1592.1', '1592.1.3'); // { ok: true, value: -1 }
  */
 export function orderVersions(a: string, b: string): Result<Order> {
   const left = toSemVer(a);

@@ -20,11 +20,10 @@ export interface Version {
  * `-prerelease`, `+build`. A Debian suffix (`~`) is not part of this grammar. Numbers above
  * 2^53 - 1 are refused, and so are strings of more than 256 characters.
  *
- * ```ts
+ * @source Masterminds/semver, `NewVersion`, which Gardener uses
+ * @example
  * parseVersion('v1.31');
  * // { ok: true, value: { major: 1, minor: 31, patch: 0, prerelease: '', build: '' } }
- * ```
- * @source Masterminds/semver, `NewVersion`, which Gardener uses
  */
 export function parseVersion(text: string): Result<Version> {
   const version = readVersion(text);

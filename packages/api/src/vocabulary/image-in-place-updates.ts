@@ -20,12 +20,11 @@ export type InPlaceUpdateConfig = ImageInPlaceUpdates;
  * Whether, and from which version, an image version can be reached in place. Undefined if it has no
  * in-place section, so in-place pools cannot use it.
  *
- * ```ts
- * inPlaceConfigOf({ version: '1443.8.0', inPlaceUpdateConfig: { supported: true } }).value;
- * // { supported: true }
- * ```
  * @source GEP-0031 "CloudProfile API"; a section is a whole, so a minimum that only one of the two
  *   sections names is a conflict
+ * @example
+ * inPlaceConfigOf({ version: '1443.8.0', inPlaceUpdateConfig: { supported: true } }).value;
+ * // { supported: true }
  */
 export function inPlaceConfigOf(
   imageVersion: Input<MachineImageVersion>,

@@ -23,6 +23,8 @@ const shippedField = 'status.inPlaceUpdates.pendingWorkerUpdates';
  * list, which is split here by the strategy that each pool has now.
  *
  * @source Gardener, `SetInPlaceUpdatePendingWorkers`
+ * @example
+ * const manualPools = pendingWorkersOf(shoot).value?.manual ?? [];
  */
 export function pendingWorkersOf(shoot: Input<Shoot>): Reading<PendingWorkers | undefined> {
   requireKind(shoot, 'Shoot');

@@ -44,6 +44,10 @@ const drainOverAfterMilliseconds = 5 * 60_000;
  * next snapshot as `evictions`.
  *
  * @param clock default: the system clock.
+ * @example
+ * const evictions = createEvictionMemory();
+ * await sendWrites(decision.writes, kubeConfig, { evictions });
+ * const next = { ...snapshot, evictions: evictions.answers() };
  */
 export function createEvictionMemory(clock: () => Date = () => new Date()): EvictionMemory {
   const answersByPod = new Map<string, StoredAnswer>();

@@ -26,15 +26,14 @@ const operations = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'];
  * It checks updates of `pods`, `pods/resize` and, from 1.38 on, `pods/dynamic`, and only if they
  * change `metadata.generation`.
  *
- * ```ts
+ * @throws TypeError if an option or a gate is misspelt.
+ * @source KEP-5328; kube-apiserver, `NodeDeclaredFeatureValidator`
+ * @example
  * const verdict = admit(
  *   { operation: 'UPDATE', resource: 'pods', subresource: 'resize', object, oldObject },
  *   { nodes },
  *   { version: '1.36.2' },
  * );
- * ```
- * @throws TypeError if an option or a gate is misspelt.
- * @source KEP-5328; kube-apiserver, `NodeDeclaredFeatureValidator`
  */
 export function admit(
   request: AdmissionRequest,

@@ -63,13 +63,12 @@ export interface NodeFeatureIndexOptions {
 /**
  * Creates an index of nodes by their declared features. Keep it up to date from a watch.
  *
- * ```ts
+ * @throws TypeError if an entry is not a Node with a name, or client-node has dropped its features.
+ * @example
  * const index = createNodeFeatureIndex(nodes);
  * for (const node of index.feasible(['RestartAllContainersOnContainerExits']))
  *   console.log(node.metadata?.name);
  * console.log(index.explain(['RestartAllContainersOnContainerExits']).message);
- * ```
- * @throws TypeError if an entry is not a Node with a name, or client-node has dropped its features.
  */
 export function createNodeFeatureIndex<N extends Input<Node> = Node>(
   nodes: Iterable<N> = [],

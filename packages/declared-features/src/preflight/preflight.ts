@@ -79,16 +79,15 @@ export interface Preflight {
  * node-allocatable resources is assumed to need them again. Free capacity and the rules between
  * pods are not considered; `checkDrain` of `@gardener-inplace/rollout` checks those.
  *
- * ```ts
+ * @throws TypeError for a misspelt key, gate or node name, an invalid version, a value that is no
+ *   node or pod, and an object from which client-node has dropped a field that the answer needs.
+ * @source KEP-5328 "Kubelet admission"
+ * @example
  * const { refused, order, blocked } = preflight({
  *   nodes,
  *   pods,
  *   change: { kubeletVersion: '1.35.4' },
  * });
- * ```
- * @throws TypeError for a misspelt key, gate or node name, an invalid version, a value that is no
- *   node or pod, and an object from which client-node has dropped a field that the answer needs.
- * @source KEP-5328 "Kubelet admission"
  */
 export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Preflight {
   requireOptions('preflight', input, ['nodes', 'pods', 'change']);

@@ -20,9 +20,8 @@ export interface Registry {
  * Creates a registry of built-in or custom features. If two have the same name, the later one wins,
  * so you can replace a built-in one.
  *
- * ```ts
+ * @example
  * const registry = createRegistry([...forVersion('1.36').features, gpuSharing]);
- * ```
  */
 export function createRegistry<P = unknown>(features: Iterable<Feature<P>>): Registry {
   const byName = new Map<string, Feature>();

@@ -181,10 +181,9 @@ function computeRelease({ numbers: [major, minor] }: ComponentVersion): Release 
 /**
  * The features that a component of this version knows.
  *
- * ```ts
- * registryFor('v1.36.3+k3s1') === forVersion('1.36'); // true
- * ```
  * @throws TypeError if the version is missing or invalid.
+ * @example
+ * registryFor('v1.36.3+k3s1') === forVersion('1.36'); // true
  */
 export const registryFor = (version: string | null | undefined): Registry =>
   forVersion(releaseOf(version));

@@ -56,12 +56,11 @@ interface FilterContext {
  * Implements the filter verb of a scheduler extender, for a kube-scheduler without the plugin.
  * Decides as the plugin does, and names the missing features. Not used for preemption.
  *
- * ```ts
- * const answer = extenderFilter(JSON.parse(body), { version: '1.36.2' });
- * response.end(JSON.stringify(answer));
- * ```
  * @param known needed only if the extender is `nodeCacheCapable`; names it doesn't know are failed
  * @source k8s.io/kube-scheduler/extender/v1
+ * @example
+ * const answer = extenderFilter(JSON.parse(body), { version: '1.36.2' });
+ * response.end(JSON.stringify(answer));
  */
 export function extenderFilter(
   args: Input<ExtenderArgs>,

@@ -86,11 +86,10 @@ function filterByFeatures(
  * is required, or if the plugin is off, as it is by default before Kubernetes 1.36. For repeated
  * queries, use `createNodeFeatureIndex`.
  *
- * ```ts
- * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);
- * ```
  * @throws TypeError if an argument is not what it should be, if client-node has dropped a field
  *   that the answer depends on, or if a feature's predicate throws.
+ * @example
+ * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);
  */
 export function feasibleNodes<N extends Input<Node>>(
   pod: Input<Pod>,

@@ -109,7 +109,7 @@ const optionNames: readonly (keyof KubeClientOptions)[] = [
  *   userAgent: 'node-labeller/1.0.0',
  *   fieldManager: 'node-labeller',
  * });
- * const node = await client.get(nodes, { name: 'worker-1' });
+ * const node = await client.get(resources.nodes, { name: 'worker-1' });
  * await client.close();
  */
 export const createKubeClient = async (options: KubeClientOptions): Promise<ClosableKubeClient> => {

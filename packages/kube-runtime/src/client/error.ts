@@ -72,7 +72,16 @@ export class KubeError extends Error implements KubeErrorFacts {
   }
 }
 
-/** Whether an error is a `KubeError` and, if `reason` is given, has that reason. */
+/**
+ * Whether an error is a `KubeError` and, if `reason` is given, has that reason.
+ *
+ * @example
+ * try {
+ *   await client.get(resources.nodes, { name: 'worker-1' });
+ * } catch (error) {
+ *   if (!isKubeError(error, 'NotFound')) throw error;
+ * }
+ */
 export const isKubeError = (error: unknown, reason?: string): error is KubeError =>
   error instanceof KubeError && (reason === undefined || error.reason === reason);
 

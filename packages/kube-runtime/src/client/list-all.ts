@@ -28,7 +28,9 @@ const anyVersion = { resourceVersion: undefined, resourceVersionMatch: undefined
  * @throws KubeError if a request fails, or with the reason `ClientResponse` if the server repeats a
  *   continue token.
  * @example
- * const { items } = await listAll(client, pods, { fieldSelector: 'spec.nodeName=worker-1' });
+ * const { items } = await listAll(client, resources.pods, {
+ *   fieldSelector: 'spec.nodeName=worker-1',
+ * });
  */
 export const listAll = async <T extends KubeObject>(
   client: Pick<KubeClient, 'list'>,

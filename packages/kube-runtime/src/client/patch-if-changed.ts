@@ -47,7 +47,7 @@ const difference = (before: Json, after: Json): Json =>
  * @param before The object as read.
  * @param after The same object as it should be.
  * @example
- * await patchIfChanged(client, nodes, node, {
+ * await patchIfChanged(client, resources.nodes, node, {
  *   ...node,
  *   spec: { ...node.spec, unschedulable: true },
  * });

@@ -120,7 +120,7 @@ const optionNames: readonly (keyof InformerOptions<KubeObject>)[] = [
  * @throws ConfigError if `client` or `resource` is missing.
  * @example
  * const pods = createInformer<Pod>(client, resources.pods, {
- *   indexers: { node: (pod) => [pod.spec.nodeName ?? ''] },
+ *   indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] },
  * });
  * pods.onChange({ added: (pod) => queue.add(keyOf(pod)) });
  * const stopped = pods.start(signal);

@@ -7,6 +7,8 @@ export type Indexers<T> = Readonly<Record<string, (object: T) => readonly string
  * `namespace/name`, or `name` where there is no namespace.
  *
  * @throws TypeError for a watch event or a promise, whose key would be empty.
+ * @example
+ * keyOf({ metadata: { namespace: 'shop', name: 'cart-0' } }); // 'shop/cart-0'
  */
 export function keyOf(
   object:

@@ -91,7 +91,7 @@ const optionNames: readonly (keyof LeaderElectorOptions)[] = [
  * @example
  * const elector = createLeaderElector({ client, namespace: 'garden', name: 'node-labeller' });
  * const end = await elector.run(
- *   ({ signal, lost }) => runController({ …, signal, cancelled: lost }),
+ *   ({ signal, lost }) => runController({ ...options, signal, cancelled: lost }),
  *   stopping,
  * );
  * process.exitCode = end === 'lost' ? 1 : 0;

@@ -92,9 +92,7 @@ const optionNames: readonly (keyof ControllerOptions)[] = [
  *   queue,
  *   informers: [nodes],
  *   signal,
- *   reconcile: async (key, { signal }) => {
- *     …
- *   },
+ *   reconcile: (key, { signal }) => label(key, signal),
  * });
  */
 export const runController = async (options: ControllerOptions): Promise<void> => {

@@ -37,6 +37,9 @@ const agentConfigFormat = defineConfig<AgentConfigFile>(agentConfigSchema, (file
  * Checks the agent's configuration, fills in defaults and converts timeouts to milliseconds.
  *
  * @param value the parsed YAML of the file
+ * @example
+ * const reading = readAgentConfig({ nodeName: 'worker-1', kubeconfig: '/kubeconfig' });
+ * if (!reading.ok) console.error(reading.problems);
  */
 export function readAgentConfig(value: unknown): ConfigReading {
   const problems = agentConfigFormat.problems(value).map((problem) => ({ path: '', ...problem }));

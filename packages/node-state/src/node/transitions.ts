@@ -487,7 +487,12 @@ export const transitions: readonly Transition[] = [
   },
 ];
 
-/** Lists what can happen next to a node in a phase, and who would do it. */
+/**
+ * Lists what can happen next to a node in a phase, and who would do it.
+ *
+ * @example
+ * possibleTransitions('Draining').map(({ on, by, to }) => `${by} sends ${on}: ${to}`);
+ */
 export function possibleTransitions(phase: Phase): readonly Transition[] {
   requireOneOf(phase, phases, 'the phase');
   return transitions.filter(({ from }) => from === phase);

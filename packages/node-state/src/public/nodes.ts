@@ -49,6 +49,8 @@ export const decodeNode = (node: ObjectInput<Node>): NarrowedState =>
  *
  * @param leader the controller in charge, since some marks are normal under one and stale under the
  *   other. Default: ours.
+ * @example
+ * for (const { code, detail, help } of lint(node)) console.warn(code, detail, help);
  */
 export function lint(node: ObjectInput<Node>, leader?: linter.Leader): readonly linter.Finding[] {
   if (leader !== undefined) requireOneOf(leader, leaders, 'lint: the leader');

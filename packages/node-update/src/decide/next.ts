@@ -9,9 +9,11 @@ import { emptyPlan, type Plan, type PlanProblem } from '../plan/plan.js';
 
 /** What `decideNext` decides from: the journal, the desired config and the Node. */
 export interface Facts {
+  /** What the agent has recorded. Before its first run, that is `{ format: 1 }`. */
   readonly journal: Journal;
   /** Checksum of the config in the Secret, if there is one. */
   readonly checksum: string | undefined;
+  /** The agent's Node, if it has registered. */
   readonly node: Node | undefined;
   /** Whether the config has an in-place section. Without one, update orders are ignored. */
   readonly isInPlace: boolean;
@@ -62,6 +64,10 @@ interface Situation extends Facts {
  * Decides the agent's next action. The result depends only on the given facts.
  *
  * @source gardener-node-agent, `Reconcile` and `performInPlaceUpdate`
+ * @example
+ * const journal = { format: 1 } as const;
+ * decideNext({ journal, checksum: undefined, node, isInPlace: true, plan: undefined });
+ * // { do: 'wait', for: 'config' }
  */
 export function decideNext(facts: InputOptions<Facts, 'node'>): Next {
   const situation = assessFacts(facts);

@@ -21,12 +21,15 @@ import type { Plan, PlanProblem, TouchedUnit } from './plan.js';
  * What `planChange` needs to know about the node, and which units and files it must leave alone.
  */
 export interface PlanFacts {
+  /** The text of the node's /etc/os-release, if it has one. */
   readonly osRelease: string | undefined;
   /**
    * The only field of os-release that gives the version. Default: `PRETTY_NAME` and `VERSION_ID`.
    */
   readonly osVersionField?: string | undefined;
+  /** The node's host name. A file that is meant for another host is left out. */
   readonly hostName: string;
+  /** The systemd unit that runs the agent. */
   readonly ownUnit: string;
   /**
    * Units that are never written, restarted or removed, in addition to
@@ -37,12 +40,23 @@ export interface PlanFacts {
   readonly unmanagedFiles?: readonly string[] | undefined;
   /** Reads the text of the kubelet's configuration. */
   readonly parse: (text: string) => unknown;
+  /** The journal's `leftovers`: what abandoned runs changed. */
   readonly leftovers: Plan | undefined;
 }
 
 /**
  * Plans the change from the applied config to the desired one. If that is not possible, returns the
  * problem, and nothing is applied.
+ *
+ * @example
+ * const plan = planChange(applied, desired, {
+ *   osRelease: 'PRETTY_NAME="Garden Linux 1592.4"',
+ *   hostName: 'node-1',
+ *   ownUnit: 'gardener-inplace-node-agent.service',
+ *   parse: JSON.parse,
+ *   leftovers: undefined,
+ * });
+ * console.log('code' in plan ? plan.detail : plan.files.changed);
  */
 export function planChange(
   applied: OperatingSystemConfig | undefined,

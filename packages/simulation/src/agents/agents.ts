@@ -39,6 +39,10 @@ export interface AgentsOptions extends SimulationOptions {
  * Simulates the agents of many nodes. When a node is ready for its update, the agent records the
  * attempt, reboots the host and reports the result. Use it for fleets that are too large for real
  * agents.
+ *
+ * @example
+ * const update = () => ({ osImage: 'Garden Linux 1592.4.0' });
+ * startAgents({ client, log, hosts: (name) => hosts.get(name), update }, signal);
  */
 export function startAgents(
   options: AgentsOptions,

@@ -25,6 +25,12 @@ const hasOperationFailed = ({ metadata, status }: Shoot): boolean =>
  *
  * Like Gardener, it waits for a second MachineSet for five minutes after a change of the class. It
  * also waits for nodes that report an old config and lack the taint `prefer-no-schedule`.
+ *
+ * @example
+ * startGardenlet(
+ *   { control, target, log, technicalID: 'shoot--dev--demo', operatingSystem: () => ({}) },
+ *   signal,
+ * );
  */
 export function startGardenlet(
   options: GardenletOptions,

@@ -52,7 +52,11 @@ type ServerInput = InputOptions<Server, 'node'>;
 
 /** {@link MachineProviderOptions} with such servers. */
 interface MachineProviderInput extends Omit<MachineProviderOptions, 'inventory'> {
-  /** The available servers. See {@link MachineProviderOptions.inventory}. */
+  /**
+   * The available servers. A Machine gets one whose node has the same `worker.gardener.cloud/pool`
+   * label, so put that label on the machine template. If the MachineClass names a zone, the node
+   * must be in it.
+   */
   readonly inventory: readonly ServerInput[];
 }
 
@@ -63,6 +67,9 @@ interface MachineProviderInput extends Omit<MachineProviderOptions, 'inventory'>
  *
  * Each Machine's MachineClass must exist. It logs a warning if it finds no server for a Machine. It
  * sets no finalizer, so add one to test slow deletions.
+ *
+ * @example
+ * startMachineProvider({ control, target, log, namespace: 'shoot--dev--demo', inventory }, signal);
  */
 export function startMachineProvider(
   options: MachineProviderInput,

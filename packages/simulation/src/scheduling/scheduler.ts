@@ -17,6 +17,9 @@ export interface SchedulerOptions extends SimulationOptions {
 /**
  * Binds pods to nodes that declare what they need: those without `PreferNoSchedule` taints first,
  * then the least loaded.
+ *
+ * @example
+ * startScheduler({ client, log, features: { version: '1.36.2' } }, signal);
  */
 export function startScheduler(
   options: SchedulerOptions,

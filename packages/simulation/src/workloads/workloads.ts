@@ -45,6 +45,9 @@ export type WorkloadsOptions = SimulationOptions;
  *
  * The pods have no volumes. On a real control plane, limit kube-controller-manager to garbage
  * collection, PodDisruptionBudgets and certificate signing, or both create each pod.
+ *
+ * @example
+ * const { stopped } = startWorkloads({ client, log }, signal);
  */
 export function startWorkloads(
   options: WorkloadsOptions,

@@ -126,10 +126,9 @@ const assignedSpecPaths: readonly (readonly string[])[] = [
  * and what Gardener assigned: seed, domain, networks, maintenance window. Any other setting that
  * the manifest omits is removed.
  *
- * ```ts
- * await client.replace(resources.shoots, asUpdateOf(stored, manifest), { dryRun: true });
- * ```
  * @throws TypeError if an argument is no Shoot, or the two have different names.
+ * @example
+ * await client.replace(resources.shoots, asUpdateOf(stored, manifest), { dryRun: true });
  */
 export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot {
   for (const shoot of [stored, manifest]) requireKind(shoot, 'Shoot');

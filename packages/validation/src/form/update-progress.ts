@@ -118,10 +118,9 @@ const nodeCredentials = ['certificateAuthorities', 'serviceAccountKey'];
  * An operation with Gardener's `skip-readiness` annotation succeeds without waiting for the nodes.
  * The state is then `done`, until the condition `EveryNodeReady` shows outdated nodes.
  *
- * ```ts
+ * @example
  * const { state, percent, pools } = updateProgress(shoot);
  * // 'updating', 40, [{ name: 'workers', state: 'updating', … }]
- * ```
  */
 export function updateProgress(shoot: unknown): UpdateProgress {
   const problem = kindProblem(shoot, 'Shoot');

@@ -69,7 +69,9 @@ export interface VersionChoices {
  * of `judgeShoot` with `{ unknownFields: 'ignore' }` for `shoot` with that one field changed. The
  * Shoot is not checked against its schema, which keeps the bundle of a form small.
  *
- * ```ts
+ * @throws TypeError if `shoot`, `cloudProfile` or `now` is missing, a key or an option is misspelt,
+ *   a new Shoot comes with `old`, or `operation` is needed. Malformed objects give a `problem`.
+ * @example
  * const { images } = versionChoices(
  *   { old: stored, shoot: draft, pool: 'workers', cloudProfile },
  *   { now: new Date() },
@@ -80,9 +82,6 @@ export interface VersionChoices {
  *   { operation: 'CREATE', shoot: draft, cloudProfile },
  *   { now: new Date() },
  * );
- * ```
- * @throws TypeError if `shoot`, `cloudProfile` or `now` is missing, a key or an option is misspelt,
- *   a new Shoot comes with `old`, or `operation` is needed. Malformed objects give a `problem`.
  */
 export function versionChoices(
   request: {

@@ -50,13 +50,12 @@ interface ShootImpact {
  * the change, how each in-place pool gets to the newest image, and which updates maintenance will
  * force. It also takes a change of a NamespacedCloudProfile, with its `parent`.
  *
- * ```ts
+ * @throws TypeError if `shoots` or `now` is missing, or a key or an option is unknown. Malformed
+ *   objects never throw.
+ * @example
  * const change = { old, cloudProfile, namespacedProfiles, shoots };
  * const { allowed, pools } = cloudProfileImpact(change, { now: new Date() });
  * const newlyStranded = pools.filter(({ worse }) => worse.includes('stranded'));
- * ```
- * @throws TypeError if `shoots` or `now` is missing, or a key or an option is unknown. Malformed
- *   objects never throw.
  */
 export function cloudProfileImpact(
   change: CloudProfileChange,

@@ -44,7 +44,9 @@ export interface MaintainedVersion extends VersionInUse {
  * Forecasts to which version Gardener's maintenance will move the control plane and each pool, and
  * when. Assumes that the Shoot and the CloudProfile stay as they are.
  *
- * ```ts
+ * @throws TypeError if an option is missing or unknown, `now` is not a time, `shoot` is not a
+ *   Shoot, or `cloudProfile` is not the profile that the Shoot names.
+ * @example
  * nextMaintenance({ shoot, cloudProfile, now: new Date() })[0];
  * // {
  * //   version: '1.34.2',
@@ -55,9 +57,6 @@ export interface MaintainedVersion extends VersionInUse {
  * //     blockedBy: []
  * //   }
  * // }
- * ```
- * @throws TypeError if an option is missing or unknown, `now` is not a time, `shoot` is not a
- *   Shoot, or `cloudProfile` is not the profile that the Shoot names.
  */
 export function nextMaintenance(request: {
   /** The Shoot with its maintenance window and its settings for automatic updates. */

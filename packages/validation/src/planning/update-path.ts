@@ -42,7 +42,9 @@ import { findWaypoints } from './path-waypoints.js';
  * The plan assumes that nothing else changes between the steps. If no path exists, the search time
  * is quadratic in the number of versions.
  *
- * ```ts
+ * @throws TypeError if `target`, `cloudProfile`, `now` or both `shoot` and `current` are missing,
+ *   an option is unknown, or the Shoot lacks the pool.
+ * @example
  * const path = planUpdatePath({
  *   shoot,
  *   pool: 'workers',
@@ -51,9 +53,6 @@ import { findWaypoints } from './path-waypoints.js';
  *   now: new Date().toISOString(),
  * });
  * path.steps.map(({ kubernetes, image }) => `${kubernetes} on ${image.version}`);
- * ```
- * @throws TypeError if `target`, `cloudProfile`, `now` or both `shoot` and `current` are missing,
- *   an option is unknown, or the Shoot lacks the pool.
  */
 export function planUpdatePath(request: Input<PlanUpdatePathOptions>): UpdatePath {
   const parsed = readPathRequest(request);

@@ -77,11 +77,10 @@ export const knownStructure: Omit<Rule<never>, 'check'> = {
  * 1000 errors; an error about the whole object has the kind as its `field`. For a Shoot,
  * `judgeShoot` does this for you.
  *
- * ```ts
+ * @example
  * checkStructure('Shoot', { spec: { kubernetes: { version: 1.3 }, provider: {} } })[0];
  * // { type: 'Invalid', field: 'spec.kubernetes.version', detail: 'must be a string: put it in
  * //   quotes', … }
- * ```
  */
 export function checkStructure(
   kind: StructureKind | 'InPlacePool',

@@ -40,19 +40,18 @@ const factNames: readonly (keyof NodeFacts)[] = [
  * Computes the changes from the applied configuration to the desired one, and whether they need a
  * drain. On first boot, with no applied configuration, everything is applied immediately.
  *
- * ```ts
- * const changes = diffOperatingSystemConfig(applied, desired, {
- *   runningOsVersion: '1592.6',
- *   hostName: 'node-1',
- * });
- * if (changes.ok && changes.value.timing === 'whenReady') waitForReadyMark();
- * ```
  * Errors: `OS_VERSION_UNKNOWN`, `OS_VERSION_INCOMPARABLE`, `VERSION_UNPARSABLE`,
  * `KUBELET_CONFIG_MISSING`, `KUBELET_CONFIG_UNREADABLE`, `WRONG_KIND`, or a reserved resource that
  * is not a quantity.
  *
  * @throws TypeError if `facts` has an unknown key.
  * @source gardener-node-agent, `computeOperatingSystemConfigChanges`
+ * @example
+ * const changes = diffOperatingSystemConfig(applied, desired, {
+ *   runningOsVersion: '1592.6',
+ *   hostName: 'node-1',
+ * });
+ * if (changes.ok && changes.value.timing === 'whenReady') waitForReadyMark();
  */
 export function diffOperatingSystemConfig(
   appliedInput: Input<OperatingSystemConfig> | undefined,

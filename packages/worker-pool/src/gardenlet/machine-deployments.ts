@@ -82,13 +82,12 @@ export interface MachineDeployments {
  * `desiredHashOf`; a missing name of the agent's Secret; additional hash data that is not a list of
  * strings; a size or a budget that can't be distributed (`COUNT_EXPECTED`, `BUDGET_EXPECTED`).
  *
- * ```ts
+ * @throws TypeError if an option is missing or unknown.
+ * @source Gardener, `GenerateMachineDeployments` of a provider extension
+ * @example
  * const built = worker.spec.pools.map((pool) =>
  *   buildMachineDeployments({ worker, pool, technicalID: 'shoot--dev--a' }),
  * );
- * ```
- * @throws TypeError if an option is missing or unknown.
- * @source Gardener, `GenerateMachineDeployments` of a provider extension
  */
 export function buildMachineDeployments(
   input: InputOptions<BuildMachineDeployments, 'worker' | 'pool' | 'credentials' | 'existing'>,

@@ -95,11 +95,10 @@ const optionNames: readonly (keyof BuildOperatingSystemConfig)[] = [
  *
  * It renders only the kubelet's systemd unit, and does not load files that have a `secretRef`.
  *
- * ```ts
- * const osc = buildOperatingSystemConfig({ shoot, pool, purpose: 'reconcile' });
- * ```
  * @throws TypeError if an option is missing or unknown.
  * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go
+ * @example
+ * const osc = buildOperatingSystemConfig({ shoot, pool, purpose: 'reconcile' });
  */
 export function buildOperatingSystemConfig(
   input: InputOptions<BuildOperatingSystemConfig, 'shoot' | 'pool'>,

@@ -35,10 +35,9 @@ import {
  * The hash that a pool's nodes should have reached. Errors: a version, time or quantity that can't
  * be parsed; a non-string in a string field; `NO_SHOOT`; `WRONG_KIND` for what is not a pool.
  *
- * ```ts
- * desiredHashOf(shoot, pool); // { ok: true, value: '89e7871a154fd3d0' }
- * ```
  * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
+ * @example
+ * desiredHashOf(shoot, pool); // { ok: true, value: '89e7871a154fd3d0' }
  */
 export function desiredHashOf(shoot: Input<Shoot>, pool: Input<ShootWorker>): Result<string> {
   const refusal = refuseShoot(shoot) ?? refuseKind(pool, 'pool');

@@ -73,11 +73,10 @@ const optionNames: readonly (keyof BuildWorker)[] = [
  * Builds the Worker for a Shoot's pools, with inherited values filled in. Errors: `NO_SHOOT`;
  * `WRONG_PROFILE`; a version, time or quantity of a rolling pool that cannot be parsed.
  *
- * ```ts
- * const worker = buildWorker({ shoot, namespace: 'shoot--dev--a' });
- * ```
  * @throws TypeError if an option is missing or unknown.
  * @source Gardener, pkg/component/extensions/worker/worker.go
+ * @example
+ * const worker = buildWorker({ shoot, namespace: 'shoot--dev--a' });
  */
 export function buildWorker(
   input: InputOptions<BuildWorker, 'shoot' | 'cloudProfile'>,

@@ -36,14 +36,13 @@ export interface ShootReview extends ShootJudgement {
  * The verdict of `judgeShoot`, and the effect of the change on each pool. If you need only the
  * verdict, use `judgeShoot`.
  *
- * ```ts
+ * @throws TypeError as `judgeShoot` does. Malformed objects never throw.
+ * @example
  * const { allowed, errors, impact } = reviewShoot(
  *   { old, shoot, cloudProfile },
  *   { now: new Date() },
  * );
  * impact().pools[0]?.fate; // 'inPlaceAuto'
- * ```
- * @throws TypeError as `judgeShoot` does. Malformed objects never throw.
  */
 export function reviewShoot(
   request: ShootRequest,

@@ -73,14 +73,13 @@ export function reducedOperatingSystemConfig(
  *
  * It checks only file modes; see `reviewNodeConfig` for the rest.
  *
- * ```ts
- * const secret = nodeAgentSecretOf(osc);
- * secret.metadata?.annotations?.['checksum/data-script']; // 64 hexadecimal digits
- * ```
  * @throws TypeError for what is not an OperatingSystemConfig, an unknown option, or a file mode
  *   that was probably meant as octal, such as 755. Most YAML parsers read `0755` as decimal, unlike
  *   Gardener.
  * @source Gardener, `OperatingSystemConfigSecret`
+ * @example
+ * const secret = nodeAgentSecretOf(osc);
+ * secret.metadata?.annotations?.['checksum/data-script']; // 64 hexadecimal digits
  */
 export function nodeAgentSecretOf(
   osc: Input<OperatingSystemConfig>,

@@ -18,13 +18,12 @@ import { invalid, type NodeConfigProblem } from './shape.js';
  * unknown fields, file modes that were probably meant as octal, and what an agent would
  * apply once but hold back at the next change, such as a missing kubelet config.
  *
- * ```ts
- * reviewNodeConfig({ spec: { unit: [] } }).errors;
- * // [{ field: 'spec.unit', help: 'did you mean units?', … }]
- * ```
  * @param parse Reads the text of the kubelet's configuration. Default `JSON.parse`; pass a YAML
  *   parser where it may be YAML. The first line of its error is reported, so that should not quote
  *   the text.
+ * @example
+ * reviewNodeConfig({ spec: { unit: [] } }).errors;
+ * // [{ field: 'spec.unit', help: 'did you mean units?', … }]
  */
 export function reviewNodeConfig(
   config: unknown,
