@@ -1,6 +1,7 @@
 import { build } from './build.mjs';
 import { install } from './install.mjs';
 import { inRoot } from './root.mjs';
+import { prepareApiPages } from './site.mjs';
 import { node, stage } from './stage.mjs';
 import { shortRunFlags } from './v8-flags.mjs';
 
@@ -17,11 +18,11 @@ const pages = async (flags) => {
   return Math.max(...(await Promise.all([runGenerators('pages', flags), drawing])));
 };
 
-/** `npm run generate -- --check`, where everything is built already. */
+/** `npm run generate -- --check`, where the workspace is built already. */
 export const checkGenerated = async (stdio) =>
   Math.max(
     await runGenerators('sources', ['--check'], stdio),
-    await runGenerators('pages', ['--check'], stdio),
+    (await prepareApiPages(stdio)) || (await runGenerators('pages', ['--check'], stdio)),
   );
 
 /**
@@ -47,6 +48,7 @@ export const generate = async (args) => {
   const first = await stage('generated sources', () => runGenerators('sources', flags));
   return (
     (await build({ projects: [generators, floors] })) ||
+    (await stage("the site's tools", () => prepareApiPages())) ||
     (await stage('generated pages', () => pages(flags))) ||
     first
   );

@@ -1,4 +1,5 @@
-// The site is outside the workspace, so that no other command installs or compiles it.
+// The site is outside the workspace, so that `npm start` and `npm test` neither install nor compile
+// it.
 import { build, compile } from './build.mjs';
 import { pnpmInstall } from './install.mjs';
 import { inRoot, workspacesIn } from './root.mjs';
@@ -12,6 +13,13 @@ export const prepareSite = async () =>
   (await build({ projects: ['examples/dashboard', ...workspacesIn('packages')] })) ||
   (await stage("install the site's tools", () => pnpmInstall({ cwd: inRoot('site') }))) ||
   stage('compile the site', () => compile(['site', 'site/.vitepress']));
+
+/**
+ * Builds the part of the site that renders the API pages for `npm run generate`.
+ * @param {import('node:child_process').StdioOptions} [stdio]
+ */
+export const prepareApiPages = async (stdio) =>
+  (await pnpmInstall({ cwd: inRoot('site'), stdio })) || compile(['site'], stdio);
 
 export const lintSite = async () =>
   (await prepareSite()) ||

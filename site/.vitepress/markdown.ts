@@ -1,4 +1,5 @@
 // How the repository's Markdown becomes the site's HTML, and what the search sees of it.
+import { posix } from 'node:path';
 import Slugger from 'github-slugger';
 import type { MarkdownEnv, MarkdownRenderer } from 'vitepress';
 
@@ -38,11 +39,12 @@ function labelCells({ core }: MarkdownRenderer): void {
 
 /**
  * In the reference, a row that defines a code or a field gets an anchor, so that the search can
- * lead to it.
+ * lead to it. The API pages are found by their headings: many of their types have the same fields.
  */
 function anchorRows({ core }: MarkdownRenderer): void {
   core.ruler.push('anchor-rows', ({ tokens, env }) => {
-    if (!(env as Partial<MarkdownEnv>).relativePath?.startsWith('reference/')) return;
+    const { relativePath = '' } = env as Partial<MarkdownEnv>;
+    if (posix.dirname(relativePath) !== 'reference') return;
     const slugger = new Slugger();
     for (const [index, token] of tokens.entries()) {
       const [cell, text] = tokens.slice(index + 1, index + 3);

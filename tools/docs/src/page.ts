@@ -97,6 +97,9 @@ export const isReadme = (path: string): boolean => /^(packages\/[^/]+\/)?README\
 
 export const isExample = (path: string): boolean => path.startsWith('examples/');
 
-/** Pages for users. Those for maintainers show the commands that CI itself is made of. */
+/**
+ * Pages for users, whose blocks run. Those for maintainers show the commands that CI itself is made
+ * of, and the API pages show signatures and parts of programs.
+ */
 export const isManual = (path: string): boolean =>
-  isReadme(path) || isExample(path) || /^docs\/(?!maintainers\/)/.test(path);
+  isReadme(path) || isExample(path) || /^docs\/(?!maintainers\/|reference\/api\/)/.test(path);

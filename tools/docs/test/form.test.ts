@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { formProblems, sizeProblems } from '../src/form.js';
-import { parsePage } from '../src/page.js';
+import { isManual, parsePage } from '../src/page.js';
 
 const problemsOf = (text: string, path = 'docs/a.md') =>
   formProblems(
@@ -54,6 +54,11 @@ it.each([
   ['tests/README.md', 'The chart of def5678.'],
 ])('refuses a commit in %s: %s', (path, text) => {
   expect(problemsOf(text, path)).toEqual([expect.stringContaining(':1: "def5678" is a commit')]);
+});
+
+it('keeps the blocks of the API pages from being run', () => {
+  const paths = ['docs/reference/api/rollout.md', 'docs/reference/apis.md'];
+  expect(paths.filter(isManual)).toEqual(['docs/reference/apis.md']);
 });
 
 it('holds READMEs to 20 to 60 lines', () => {

@@ -14,6 +14,7 @@ import { events } from './pages/events.js';
 import { inPlacePool } from './pages/in-place-pool.js';
 import { kindsOfPool } from './pages/kinds.js';
 import { labels } from './pages/labels.js';
+import { mainApi } from './pages/main-api.js';
 import { metrics } from './pages/metrics.js';
 import { policyPage } from './pages/policy.js';
 import { publicNames } from './pages/public-names.js';
@@ -48,6 +49,7 @@ const suites = (): Promise<{ readonly outputs: readonly Output[] }> =>
 
 export const generators = {
   'public names': publicNames,
+  'main API': mainApi,
   commands,
   configuration,
   rules,

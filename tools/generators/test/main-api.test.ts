@@ -5,7 +5,7 @@ import { expect, it } from '@jest/globals';
 const packages = join(import.meta.dirname, '../../../packages');
 const folders = readdirSync(packages).filter((name) => !name.startsWith('.'));
 
-// The site lists these names as the package's main API, and checks that they are exported.
+// These names are the package's main API. `npm run generate` checks that they are exported.
 it.each(folders)('the first comment of %s/src/index.ts links to 1 to 15 names', (folder) => {
   const source = readFileSync(join(packages, folder, 'src/index.ts'), 'utf8');
   const [comment = ''] = /^\/\*\*.*?\*\//s.exec(source) ?? [];

@@ -31,7 +31,7 @@ test('every link leads to a page and an anchor', () => {
 const searches = [
   ['label state machine', 'libraries/node-state.html'],
   ['PODS_NOT_STARTING', 'reference/codes.html#row-pods_not_starting'],
-  ['judgeShoot', 'reference/apis.html#row-judgeshoot'],
+  ['judgeShoot', 'reference/api/validation.html#judgeshoot'],
   ['node stuck draining', 'troubleshoot.html'],
   ['stop a rollout', 'control/pause.html'],
   ['draining node back', 'control/pause.html'],
@@ -71,6 +71,14 @@ async function drawDiagrams({ page, open, screenshot }: Reader): Promise<void> {
 
 async function lookUpFunction({ page, open }: Reader): Promise<void> {
   await open('reference/apis.html');
+  await page.locator('main').getByRole('link', { name: 'judgeShoot', exact: true }).click();
+  await page.locator('h2#judgeshoot').waitFor();
+  await page.locator('main').getByRole('link', { name: 'JudgeShootOptions' }).first().click();
+  expect(await page.locator('#judgeshootoptions ~ table').first().innerText()).toContain('strict?');
+}
+
+async function browseExports({ page, open }: Reader): Promise<void> {
+  await open('reference/apis.html');
   await page.locator('#gardener-inplacevalidation ~ p a').first().click();
   const firstGroup = page.locator('.tsd-member-group').first();
   expect({
@@ -99,7 +107,8 @@ describe.each([desktop, phone])('at $width pixels', (screen) => {
     ['one of the first five results of a search leads to the page', search],
     ['the home page has the timeline, and leaves the list of pages to the sidebar', showHomePage],
     ['every diagram is drawn', drawDiagrams],
-    ['the API reference explains a function', lookUpFunction],
+    ['the API reference leads from a function to its options', lookUpFunction],
+    ['the list of every export is grouped by purpose', browseExports],
     ['each example Shoot gets its verdict, impact and path', checkExamples],
     [
       'a pasted Shoot is judged only against objects that belong to it, and is not stored',
