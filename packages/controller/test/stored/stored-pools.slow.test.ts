@@ -227,7 +227,9 @@ describe.each(releases)(
   'an InPlacePool that %s left stopped by one of two pods on its canary',
   (release) => {
     const states = statesOf(release, 'failed-pods');
-    const stillFailing = states.at(-2)!;
+    const stillFailing = states.findLast((state) =>
+      podsOf(state).some((pod) => nameOf(pod) === 'web-node-1'),
+    )!;
     const stopped = states.at(-1)!;
     const podNamed = (state: StoredState, name: string): Pod =>
       podsOf(state).find((pod) => nameOf(pod) === name)!;
