@@ -201,7 +201,7 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   return checkObjects(input);
 }
 
-/** Unlike `instanceof`, it also recognizes a snapshot that another copy of this package has read. */
+/** Unlike `instanceof`, it also recognizes a snapshot from another copy of this package. */
 export const isCheckedSnapshot = (input: unknown): input is CheckedSnapshot =>
   typeof input === 'object' && input !== null && isChecked in input;
 
