@@ -58,6 +58,13 @@ const passages: Readonly<Record<string, readonly string[]>> = {
     `Port of the webhook. Default: ${defaults.webhook}. The chart sets ${chart.webhook}.`,
     `Default: ${defaults.probes}. The chart sets ${chart.webhookProbes}. | | \`certificateFile\``,
   ],
+  'docs/reference/api/admission.md': [
+    `Default ${defaults.webhook}; 0 takes any free port.`,
+    `Port of the webhook. Default: ${defaults.webhook}.`,
+    `in plain HTTP. Default: ${defaults.probes}.`,
+  ],
+  'docs/reference/api/controller.md': [`/metrics. Default: ${defaults.probes}.`],
+  'docs/reference/api/kube-runtime.md': [`0 picks a free one. Default: ${defaults.probes}.`],
 };
 
 /** Numbers near the word "port" that are not ports of our programs. */
