@@ -7,6 +7,7 @@ import { basename, join } from 'node:path';
 import { noRegistry } from '../packages/pack.mjs';
 import { run } from '../stages/stage.mjs';
 import { readFields } from './project.mjs';
+import { replaceTarball } from './vendor.mjs';
 
 /** @type {Installer} */
 export const installWithNpm = async ({ folder, root }, packed, isDev, backup) => {
@@ -22,7 +23,10 @@ export const installWithNpm = async ({ folder, root }, packed, isDev, backup) =>
   mkdirSync(vendor, { recursive: true });
   /** @param {Packed} pkg */
   const vendoredPath = ({ tarball }) => join(vendor, basename(tarball));
-  for (const pkg of packed) backup.write(vendoredPath(pkg), readFileSync(pkg.tarball));
+  for (const { name, tarball } of packed) {
+    const file = basename(tarball);
+    replaceTarball(vendor, { name, file, content: readFileSync(tarball) }, backup);
+  }
 
   /** @type {(flag: string, packages: Packed[]) => Promise<number>} */
   const install = (flag, packages) =>

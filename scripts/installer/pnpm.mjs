@@ -3,7 +3,7 @@
 /** @import { Backup } from './backup.mjs' */
 /** @import { Packed } from './edits.mjs' */
 /** @import { Installer } from './install.mjs' */
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execute } from '../packages/execute.mjs';
 import { findPnpm } from '../packages/pack.mjs';
@@ -17,6 +17,7 @@ import {
   updateDependencies,
 } from './edits.mjs';
 import { declaredIn, readFields, readTextOrEmpty } from './project.mjs';
+import { replaceTarball } from './vendor.mjs';
 
 /**
  * Should an override be missing, the lookup fails at once and without a request, because this is
@@ -115,14 +116,8 @@ const replaceTarballs = (root, packed, backup) => {
   backup.remember(vendor);
   mkdirSync(vendor, { recursive: true });
   for (const { name, tarball } of packed) {
-    const earlier = new RegExp(
-      `^${name.slice(1).replace('/', '-')}-\\d+\\.\\d+\\.\\d+-[\\da-f]{8}\\.tgz$`,
-    );
-    for (const file of readdirSync(vendor).filter((each) => earlier.test(each))) {
-      backup.remember(join(vendor, file));
-      rmSync(join(vendor, file));
-    }
-    backup.write(join(vendor, hashedName(tarball)), readFileSync(tarball));
+    const file = hashedName(tarball);
+    replaceTarball(vendor, { name, file, content: readFileSync(tarball) }, backup);
   }
 };
 
