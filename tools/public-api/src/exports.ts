@@ -4,7 +4,7 @@ import { join, posix } from 'node:path';
 import ts from 'typescript';
 import { Fingerprints } from './fingerprints.js';
 
-/** For each entry, as it is imported, the fingerprint of each name's type. */
+/** For each entry, as it is imported, each name's kind and fingerprint: `value 0123abcd`. */
 export type Exports = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 interface Manifest {
@@ -17,8 +17,6 @@ interface Manifest {
 interface Entry {
   /** For example `@gardener-inplace/api/internal`. */
   readonly specifier: string;
-  /** The folder of its package. */
-  readonly folder: string;
   /** Its declarations. */
   readonly file: string;
 }
@@ -30,21 +28,28 @@ function findEntries(folder: string): Entry[] {
   return Object.entries(exports).flatMap(([path, target]) =>
     typeof target === 'string'
       ? []
-      : [{ specifier: posix.join(name, path), folder, file: join(folder, target.require.types) }],
+      : [{ specifier: posix.join(name, path), file: join(folder, target.require.types) }],
   );
 }
 
-function readEntry(program: ts.Program, { folder, file }: Entry): Record<string, string> {
+function readEntry(
+  program: ts.Program,
+  fingerprints: Fingerprints,
+  { file }: Entry,
+): Record<string, string> {
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(file);
   const module = source && checker.getSymbolAtLocation(source);
   if (module === undefined) throw new Error(`${file} is missing. Run \`npm run build\` there.`);
 
-  const fingerprints = new Fingerprints(checker, folder);
+  // After `export type`, a class has the same declaration, but cannot be imported at run time.
+  const values = checker.getPropertiesOfType(checker.getTypeOfSymbol(module));
+  const describe = (symbol: ts.Symbol): string =>
+    `${values.includes(symbol) ? 'value' : 'type'} ${fingerprints.of(symbol)}`;
   const exported = checker
     .getExportsOfModule(module)
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  return Object.fromEntries(exported.map((symbol) => [symbol.name, fingerprints.of(symbol)]));
+  return Object.fromEntries(exported.map((symbol) => [symbol.name, describe(symbol)]));
 }
 
 export function readExports(checkout: string): Exports {
@@ -56,5 +61,8 @@ export function readExports(checkout: string): Exports {
     entries.map(({ file }) => file),
     { module: ts.ModuleKind.NodeNext, types: [], lib: ['lib.es2023.d.ts'] },
   );
-  return Object.fromEntries(entries.map((entry) => [entry.specifier, readEntry(program, entry)]));
+  const fingerprints = new Fingerprints(program.getTypeChecker());
+  return Object.fromEntries(
+    entries.map((entry) => [entry.specifier, readEntry(program, fingerprints, entry)]),
+  );
 }

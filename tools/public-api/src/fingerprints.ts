@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { resolve, sep } from 'node:path';
 import ts from 'typescript';
 
 /** A word of a declaration, or a reference to another declaration of the same package. */
@@ -20,25 +19,25 @@ const isTopLevel = (declaration: ts.Declaration): boolean =>
   ts.isSourceFile(declaration.parent) ||
   ts.isVariableDeclaration(declaration);
 
+/** The folder of the package that declares something. Undefined unless it is one of ours. */
+const packageOf = (node: ts.Node): string | undefined =>
+  /^.*\/packages\/([^/]+)\/dist\//.exec(node.getSourceFile().fileName)?.[1];
+
 /**
- * Hashes the types of one package's exports. A hash covers the export's declaration, and all those
- * of the package that it refers to. It ignores comments, files, and the names of parameters and of
- * those other declarations. A type of another package counts by its name, because that package has
- * a version of its own.
+ * Hashes the types of exports. A hash covers the export's declaration, and all those of the same
+ * package that it refers to. It ignores comments, files, and the names of parameters and of those
+ * other declarations. A type of another package counts by its name, because that package has a
+ * version of its own.
  */
 export class Fingerprints {
   private readonly tokens = new Map<ts.Symbol, readonly Token[]>();
 
-  constructor(
-    private readonly checker: ts.TypeChecker,
-    private readonly folder: string,
-  ) {}
+  constructor(private readonly checker: ts.TypeChecker) {}
 
   of(exported: ts.Symbol): string {
-    const root = this.followAlias(exported);
     const hash = createHash('sha256');
     // The loop also visits what it adds.
-    const reached = this.isOwn(root) ? [root] : [];
+    const reached = [this.followAlias(exported)];
     for (const symbol of reached) {
       const words = this.tokensOf(symbol).map((token) => {
         if (typeof token === 'string') return token;
@@ -74,19 +73,14 @@ export class Fingerprints {
   private findOwnDeclaration(name: ts.Identifier): ts.Symbol | undefined {
     const symbol = this.checker.getSymbolAtLocation(name);
     const target = symbol && this.followAlias(symbol);
-    return target !== undefined && this.isOwn(target) ? target : undefined;
+    const isOwn = target?.declarations?.some(
+      (declaration) => isTopLevel(declaration) && packageOf(declaration) === packageOf(name),
+    );
+    return isOwn === true ? target : undefined;
   }
 
   private followAlias(symbol: ts.Symbol): ts.Symbol {
     const isAlias = (symbol.flags & ts.SymbolFlags.Alias) !== 0;
     return isAlias ? this.checker.getAliasedSymbol(symbol) : symbol;
-  }
-
-  private isOwn({ declarations = [] }: ts.Symbol): boolean {
-    return declarations.some(
-      (declaration) =>
-        isTopLevel(declaration) &&
-        resolve(declaration.getSourceFile().fileName).startsWith(this.folder + sep),
-    );
   }
 }

@@ -1,5 +1,5 @@
 // Our packages depend on each other by caret ranges, so a package meets every later patch of its
-// dependencies. A patch must therefore keep what they import, also from `internal`.
+// dependencies. A patch must therefore keep the names of every entry, and their types.
 import type { Difference } from './difference.js';
 import type { Exports } from './exports.js';
 
@@ -17,12 +17,11 @@ interface Change {
   readonly level: Level;
 }
 
-function classify(entry: string, before?: string, after?: string): Change | undefined {
+function classify(before?: string, after?: string): Change | undefined {
   if (before === after) return undefined;
   if (before === undefined) return { what: 'is new', level: 'patch' };
   if (after === undefined) return { what: 'is gone', level: 'minor' };
-  // A public type may gain a field in a patch. The versioning policy decides that, in a review.
-  return { what: 'has another type', level: entry.endsWith('/internal') ? 'minor' : 'patch' };
+  return { what: 'has another type', level: 'minor' };
 }
 
 const keysOfBoth = (first: object, second: object): string[] =>
@@ -30,7 +29,7 @@ const keysOfBoth = (first: object, second: object): string[] =>
 
 function compareEntry(entry: string, before: Exports[string] = {}, after: Exports[string] = {}) {
   return keysOfBoth(before, after).flatMap((name) => {
-    const change = classify(entry, before[name], after[name]);
+    const change = classify(before[name], after[name]);
     return change === undefined ? [] : [{ entry, name, ...change }];
   });
 }

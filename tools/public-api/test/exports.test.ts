@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
 import { type Exports, readExports } from '../src/exports.js';
 import { findNeededChangesets, type Release } from '../src/needed-changesets.js';
@@ -8,14 +9,14 @@ import { findNeededChangesets, type Release } from '../src/needed-changesets.js'
 const name = '@scope/a';
 const internal = `${name}/internal`;
 
-/** The exports of a package whose `internal` entry has these declarations. */
+/** The exports of a package, given its declarations by their paths from its `dist`. */
 function exportsOf(declarations: Readonly<Record<string, string>>): Exports {
   const checkout = realpathSync(mkdtempSync(join(tmpdir(), 'exports-')));
-  const exports = { './internal': { require: { types: './internal.d.cts' } } };
-  const files = { 'package.json': JSON.stringify({ name, exports }), ...declarations };
+  const exports = { './internal': { require: { types: './dist/internal.d.cts' } } };
+  const files = { '../package.json': JSON.stringify({ name, exports }), ...declarations };
   try {
     for (const [path, text] of Object.entries(files)) {
-      const file = join(checkout, 'packages/a', path);
+      const file = join(checkout, 'packages/a/dist', path);
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, text);
     }
@@ -66,6 +67,31 @@ export type Unrelated = string;`;
     expect(exportsOf({ ...files, ...moved })).toEqual(original);
   });
 
+  it('changes when a class is exported only as a type', () => {
+    const after = (keywords: string) =>
+      exportsOf({
+        'internal.d.cts': `${keywords} { Busy } from './busy.cjs';`,
+        'busy.d.cts': 'export declare class Busy {}',
+      });
+    expect(after('export type')).not.toEqual(after('export'));
+  });
+
+  it.each([
+    ['changes with a declaration that it passes on', 'export { Limit } from', false],
+    [
+      'does not change with a type that it only uses',
+      'export type Limits = Limit[]; import { Limit } from',
+      true,
+    ],
+  ])('%s from another package', (_, statement, isSame) => {
+    const withLimit = (type: string) =>
+      exportsOf({
+        'internal.d.cts': `${statement} '../../b/dist/limit.cjs';`,
+        '../../b/dist/limit.d.cts': `export type Limit = ${type};`,
+      });
+    expect(isDeepStrictEqual(withLimit('string'), withLimit('number'))).toBe(isSame);
+  });
+
   it('cannot be read from a package that is not built', () => {
     expect(() => exportsOf({})).toThrow('internal.d.cts is missing');
   });
@@ -76,7 +102,7 @@ describe.each([
   { entry: internal, now: { wait: 'b' }, what: 'wait has another type', needs: 'minor' },
   { entry: internal, now: { wait: 'a', sleep: 'b' }, what: 'sleep is new', needs: 'patch' },
   { entry: name, now: {}, what: 'wait is gone', needs: 'minor' },
-  { entry: name, now: { wait: 'b' }, what: 'wait has another type', needs: 'patch' },
+  { entry: name, now: { wait: 'b' }, what: 'wait has another type', needs: 'minor' },
   { entry: name, now: { wait: 'a', sleep: 'b' }, what: 'sleep is new', needs: 'patch' },
 ] as const)('if in $entry $what', ({ entry, now, what, needs }) => {
   const findWith = (...releases: Release[]) =>
