@@ -47,11 +47,12 @@ export interface Subject {
 /** Fills in the defaults of both Shoots, unless the options turn that off. */
 export function fillInDefaults(objects: ShootObjects, options: Options): DefaultedObjects {
   const { defaults = true } = options;
+  const { cloudProfile } = objects;
   if (!defaults) {
-    return { ...objects, shoot: withStoredStatus(objects), unresolved: [], errors: [] };
+    const shoot = withStoredStatus(objects);
+    return { old: objects.old, cloudProfile, shoot, unresolved: [], errors: [] };
   }
 
-  const { cloudProfile } = objects;
   const old = objects.old && completeStoredShoot(objects.old, cloudProfile, options);
   const completed = completeShoot({ shoot: objects.shoot, old, cloudProfile }, options);
   return { old, cloudProfile, ...completed };

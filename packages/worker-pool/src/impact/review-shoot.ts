@@ -55,5 +55,5 @@ export function reviewShoot(
   const { errors, shoot, old } = judgement;
   const impact: ShootReview['impact'] = (verdict = errors) =>
     assessImpact(old, shoot, verdict, request, providerData);
-  return { ...judgement, impact };
+  return { impact, ...judgement };
 }
