@@ -79,7 +79,7 @@ type Kind = 'MachineDeployment' | 'MachineSet' | 'Machine' | 'Node' | 'Pod' | 'P
 
 /**
  * The key that marks an object as checked. It is a symbol, so that JSON cannot forge it, and it is
- * registered, so that all copies of this package share it.
+ * registered, so that all copies of this package share it. Rename it if the checks get stricter.
  */
 export const checkedAs: unique symbol = Symbol.for('gardener-inplace.checked-object');
 

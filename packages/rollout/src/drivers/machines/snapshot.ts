@@ -145,7 +145,7 @@ export type SnapshotObjects = Input<Omit<PoolSnapshot, keyof ObjectLists>> & {
     | (List extends 'pods' | 'otherPods' | 'otherNodes' | 'budgets' ? undefined : never);
 };
 
-/** It is registered, so that all copies of this package share it. */
+/** All copies of this package share it. Rename it if the checks get stricter. */
 const isChecked: unique symbol = Symbol.for('gardener-inplace.checked-snapshot');
 
 /**
