@@ -15,6 +15,7 @@ const usage = `Usage: npm run check -- samples [PAGE...]
 
 Runs the samples and examples of the latest release against today's packed packages.
 Name pages or folders of the release, such as docs/libraries or examples/quickstart, to run only those.
+A page that calls kubectl itself needs \`npm run control-plane\`.
 
 A sample may fail only if the changeset with its upgrade step names it:
   <!-- breaks: packages/api/README.md:12 -->   the block that starts on this line in the release

@@ -2,6 +2,7 @@
 // against today's packages. `npm run check -- samples` starts it.
 import { readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
+import { findControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
 import { isRunnable } from '../blocks.js';
 import { pagesIn } from '../find-pages.js';
 import {
@@ -13,7 +14,7 @@ import {
   type Page,
   parsePage,
 } from '../page.js';
-import { runPage, type Workspace } from '../session.js';
+import { needsBinaries, runPage, type Workspace } from '../session.js';
 import { fillStore } from '../store.js';
 import { Tally } from '../tally.js';
 import {
@@ -91,6 +92,10 @@ async function runPages(queue: Page[], workspace: Workspace): Promise<Failure[]>
   const work = async (): Promise<void> => {
     for (let page = queue.shift(); page !== undefined; page = queue.shift()) {
       workspace.signal.throwIfAborted();
+      if (workspace.binaries === undefined && needsBinaries(page)) {
+        tally.report(page.path, ['It needs kubectl. Run `npm run control-plane` first.']);
+        continue;
+      }
       try {
         const failures = await runPage(page, workspace);
         report(page, failures);
@@ -113,7 +118,11 @@ if (unknown !== undefined) {
 
 const stopping = new AbortController();
 for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stopping.abort());
-const workspace = { root: release, scratch, binaries: undefined, signal: stopping.signal };
+// Samples drain nodes: never in a cluster that the developer happens to be logged in to.
+delete process.env['KUBECONFIG'];
+const controlPlane = findControlPlane();
+const binaries = controlPlane.from === 'binaries' ? controlPlane.folder : undefined;
+const workspace = { root: release, scratch, binaries, signal: stopping.signal };
 await prepare(workspace);
 const chosen = pages.filter(({ path }) => isChosen(path));
 const failures = await runPages(chosen, workspace);
