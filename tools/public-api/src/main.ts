@@ -42,7 +42,11 @@ async function checkPrograms(): Promise<void> {
 
 async function checkExports(): Promise<void> {
   const released = JSON.parse(readFileSync(exportsFile, 'utf8')) as Exports;
-  const releases = (await readChangesets(root)).flatMap((changeset) => changeset.releases);
+  const changesets = await readChangesets(root).catch((error: Error) => {
+    console.error(`A file in .changeset cannot be read: ${error.message}`);
+    process.exit(1);
+  });
+  const releases = changesets.flatMap((changeset) => changeset.releases);
   report(
     findNeededChangesets(released, readExports(root), releases),
     'Every change of an export has its changeset.',
