@@ -10,6 +10,8 @@
  *   {@link createEventRecorder}, {@link createLogger}
  * - Test without waiting: {@link createManualClock}
  *
+ * The examples take `resources`, such as `resources.nodes`, from `@gardener-inplace/api`.
+ *
  * @packageDocumentation
  */
 

@@ -36,8 +36,18 @@ import { createWatchHub } from './watch/watch-hub.js';
  * - An object whose owner never existed is not collected.
  *
  * @example
+ * import { resources } from '@gardener-inplace/api';
+ * import { createKubeClient } from '@gardener-inplace/kube-runtime';
+ * import { startTestCluster } from '@gardener-inplace/test-cluster';
+ *
  * const cluster = await startTestCluster();
- * await fetch(`${cluster.url}/api/v1/nodes`);
+ * // A rollout starts only nodes that are Ready.
+ * const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+ * cluster.store.put(resources.nodes, { metadata: { name: 'metal-1' }, status });
+ *
+ * const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test/1.0.0' });
+ * await client.get(resources.nodes, { name: 'metal-1' });
+ * await client.close();
  * await cluster.stop();
  */
 export async function startTestCluster(options: TestClusterOptions = {}): Promise<TestCluster> {

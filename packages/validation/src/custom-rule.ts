@@ -44,6 +44,8 @@ interface TypedUpdate extends ShootUpdate {
  * Parts of the spec that do not affect updates, such as `networking`, have the type `unknown`.
  *
  * @example
+ * import { fieldPath, forbidden, type ShootRule } from '@gardener-inplace/validation';
+ *
  * const rule: ShootRule = {
  *   id: 'OURS-01',
  *   sentence: 'no testing',

@@ -52,6 +52,7 @@ const resignMilliseconds = 5000;
  *   lease: { namespace: 'ops', name: 'metal' },
  *   target: 'v2',
  *   update,
+ *   isFinal: (plan) => plan.isComplete,
  * });
  */
 export function runNodeRollout<N = unknown>(
