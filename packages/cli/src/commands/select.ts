@@ -9,6 +9,7 @@ import { reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
 import { grouped } from '../output/summarize.js';
 import type { LoadedPools } from '../pools/cluster-objects.js';
+import { selectedNodesWait } from '../pools/drain-risks.js';
 import { indexMembers, membersOf } from '../pools/find-node.js';
 import { narrowPools } from '../pools/find-pool.js';
 import { printVisibilityNotes } from '../pools/load-pools.js';
@@ -27,6 +28,11 @@ import { requireNodeRights } from '../steering/require-rights.js';
 
 /** A node of a manual pool normally waits for one of these, so they need no note. */
 const usualBlockers = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
+
+/** A pod may land on a selected node until its turn comes, so this is said for every selection. */
+const podWaitNote =
+  'note: a selected node waits for protected pods, within podHoldTimeout, so it may start much later, at any time of day; ' +
+  'to let a pod go, annotate it with cluster-autoscaler.kubernetes.io/safe-to-evict=true';
 
 export async function execute(call: Call): Promise<number> {
   const dryRun = parseDryRunMode(call);
@@ -121,6 +127,8 @@ function warnOfConsequences(call: Call, loaded: LoadedPools, names: ReadonlySet<
     const reports = pool.report.nodes.filter(({ node }) => names.has(node));
     for (const report of reports) warnAboutNode(call, pool, report);
   }
+
+  if (names.size > 0 && loaded.pools.some(selectedNodesWait)) writeLine(call.stderr, podWaitNote);
 
   if (loaded.pools.some(hasUnknownStrategy) && names.size > 1) {
     writeLine(

@@ -35,14 +35,19 @@ export function drainRulesOf(
 
   // The policy of `roll` says how long pods are waited for, even if it says nothing about drains.
   const policy = member.pool.policy(userPolicy);
-  const holdPolicy = policy.podHoldTimeout === undefined ? undefined : policy;
+  const hasHoldKeys = (policy.podHoldTimeout ?? policy.podHoldSelector) !== undefined;
+  const holdPolicy = hasHoldKeys ? policy : undefined;
   return { policy: member.drainPolicy(policy) ?? holdPolicy, podHolds: 'all' };
 }
 
-function podHoldsOf({ isAuto, gardenerSelects, kind }: Pool): DrainRules['podHolds'] {
-  if (isAuto !== true || gardenerSelects !== undefined) return 'none';
-  return kind === 'machinedeployment' ? 'marked' : 'all';
+function podHoldsOf(pool: Pool): DrainRules['podHolds'] {
+  if (selectedNodesWait(pool)) return 'all';
+  return pool.isAuto === true && pool.gardenerSelects === undefined ? 'marked' : 'none';
 }
+
+/** Whether even a node that a user selects waits for its pods, as it does without Gardener. */
+export const selectedNodesWait = ({ kind }: Pool): boolean =>
+  kind === 'inplacepool' || kind === 'lease';
 
 /**
  * Runs the drain check for some nodes. It judges declared features as the cluster's scheduler does,

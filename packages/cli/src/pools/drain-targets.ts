@@ -9,7 +9,7 @@ import { Problem } from '../problem/problem.js';
 import { helpWithSuggestion } from '../problem/suggestions.js';
 import type { LoadedPools } from './cluster-objects.js';
 import { isBeingRolled } from './conductor-state.js';
-import { type DrainRules, drainRulesOf } from './drain-risks.js';
+import { type DrainRules, drainRulesOf, selectedNodesWait } from './drain-risks.js';
 import { isNodeArgument } from './find-node.js';
 import { availablePoolsHelp } from './find-pool.js';
 import type { Pool, PoolMember } from './pool.js';
@@ -68,7 +68,7 @@ function targetsInPool(
     pool: pool.name,
     needsUpdate: needsUpdate(member),
     ...drainRulesOf(member, policy, isConducted),
-    ...(member.marks.selected && { podHolds: 'none' }),
+    ...(member.marks.selected && !selectedNodesWait(pool) && { podHolds: 'none' }),
   }));
 }
 

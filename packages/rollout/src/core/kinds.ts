@@ -20,6 +20,8 @@ export interface PoolKind {
   readonly canGiveBack: boolean;
   /** The pods for which a node waits before its drain. */
   readonly podHoldScope: PodHoldScope;
+  /** A node that a user has selected waits for its pods too. Gardener would drain it at once. */
+  readonly selectedNodesWait: boolean;
   /**
    * When the jobs of a closed node get their whole timeout again because the node lacks its taint,
    * as it does if a process has died before setting it.
@@ -45,6 +47,7 @@ export const poolKinds: Readonly<Record<KindName, PoolKind>> = {
     canGiveBack: true,
     // Gardener waits for no pod, so a Shoot's update does only if its owner has asked for that.
     podHoldScope: 'marked',
+    selectedNodesWait: false,
     missingTaintRestartsWait: 'always',
     recordsAll: false,
     updater: 'the node agent',
@@ -55,6 +58,7 @@ export const poolKinds: Readonly<Record<KindName, PoolKind>> = {
     isTargetKnown: true,
     canGiveBack: true,
     podHoldScope: 'all',
+    selectedNodesWait: true,
     missingTaintRestartsWait: 'always',
     recordsAll: false,
     updater: 'the node agent',
@@ -66,6 +70,7 @@ export const poolKinds: Readonly<Record<KindName, PoolKind>> = {
     isTargetKnown: true,
     canGiveBack: true,
     podHoldScope: 'all',
+    selectedNodesWait: true,
     missingTaintRestartsWait: 'always',
     recordsAll: false,
     // The caller may have agents, or update the nodes itself.
@@ -78,6 +83,7 @@ export const poolKinds: Readonly<Record<KindName, PoolKind>> = {
     isTargetKnown: false,
     canGiveBack: true,
     podHoldScope: 'all',
+    selectedNodesWait: false,
     // Its taint may never be accepted, and the wait must end all the same.
     missingTaintRestartsWait: 'after a gap',
     recordsAll: true,
@@ -90,6 +96,7 @@ export const poolKinds: Readonly<Record<KindName, PoolKind>> = {
     isTargetKnown: false,
     canGiveBack: false,
     podHoldScope: 'all',
+    selectedNodesWait: false,
     missingTaintRestartsWait: 'after a gap',
     recordsAll: true,
     updater: 'the node agent',

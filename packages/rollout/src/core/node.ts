@@ -207,6 +207,10 @@ export const kernelOf = ({ node }: RolloutNode): string | undefined =>
 export const hasManualSelection = ({ selection }: Pick<NodeFacts, 'selection'>): boolean =>
   selection === 'by-user';
 
+/** Whether the node gets no slot until a user selects it. */
+export const awaitsUserSelection = (member: RolloutNode): boolean =>
+  hasManualSelection(member) && !member.marks.selected;
+
 /** Whether the node waits for the rollout's version, and not only for a requested update. */
 export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
   state === 'waiting' && isOnRequest !== true;

@@ -306,6 +306,8 @@ export type UnavailableNodes = ReadonlyMap<string, Node | undefined>;
 export interface StartInput extends RolloutFacts, StartLimits {
   /** Undefined in a forecast. */
   readonly realPool: RealPoolFacts | undefined;
+  /** Set by a forecast, whose `nodes` are only those that matter in one step. */
+  readonly listSimulatedNodes?: () => readonly RolloutNode[];
   /** The time of the decision, RFC 3339. */
   readonly now: string;
 }

@@ -9,19 +9,19 @@ import {
   requireOneOf,
   requireOptions,
 } from '@gardener-inplace/api/internal';
-import { groupByNonEmptyKey, podName } from '../objects/helpers.js';
+import { groupByNonEmptyKey, listed, podName } from '../objects/helpers.js';
 import { readablePod } from '../objects/read.js';
 import { readOnce } from '../objects/shared-reading.js';
 import { acceptedKeys } from '../policy/check.js';
-import { selectedPods } from '../policy/pod-selector.js';
 import type { PoolPolicy } from '../policy/policy.js';
 import { type NodeObjects, requireNodeObjects } from './cluster.js';
+import { withOurAnnotation } from './do-not-disturb.js';
 import { gatherDrainFacts, noFeatures, podNodeName } from './facts.js';
 import { findJobRisks, listJobs } from './jobs.js';
 import { readVolumes } from './local-volumes.js';
 import { isAwaitedToItsEnd } from './pod-holds.js';
-import { indexPods, podsToDrain } from './pods.js';
-import { assessPod, type DrainFacts, type DrainRisk } from './risks.js';
+import { indexPods, podsToDrain, selectedPods, servesItsNode } from './pods.js';
+import { assessPod, checkDoNotDisturb, type DrainFacts, type DrainRisk } from './risks.js';
 import { replaceOversizedPods } from './room/oversized.js';
 import { findRoomRisks } from './room/room.js';
 
@@ -35,15 +35,15 @@ export interface DrainCheckOptions {
    */
   readonly drainTimeoutMilliseconds?: number | undefined;
   /**
-   * The pool's policy, for its timeout and its `drainPodSelector`. A pod that the selector leaves
-   * on the node is reported only if it belongs to a running job. Default: unknown.
+   * The pool's policy, for its timeouts and selectors. A pod that `drainPodSelector` leaves on the
+   * node is reported only if it belongs to a running job, or holds the node. Default: unknown.
    */
   readonly policy?: PoolPolicy | undefined;
   /**
    * The pods for which the nodes wait before their drain. `all`: those with a do-not-disturb
    * annotation or without a controller, as in an InPlacePool, under `runNodeRollout` and under
    * `roll`. `marked`: as in a Shoot's automatic pool. Default: `none`, as when you select the
-   * nodes.
+   * nodes of a Shoot.
    */
   readonly podHolds?: 'all' | 'marked' | 'none' | undefined;
   /**
@@ -106,22 +106,46 @@ export function checkDrain(
   const podsOn = readOnce(objects, indexPods, cluster.pods);
   const drains = listLeavingPodsByNode(nodeNames, podsOn, policy?.drainPodSelector);
 
-  const isInterrupted = (pod: Pod): boolean => {
-    if (!nodeNames.has(podNodeName(pod))) return false;
+  const servingPods = [...drains.values()].flatMap((pods) => pods.filter(servesItsNode));
+  if (servingPods.length > 0) onNote?.(describeServingPods(servingPods));
 
-    // A node does not wait for a pod that stays on it, although a reboot stops that pod.
-    const [leaving] = selectedPods([pod], policy?.drainPodSelector);
-    const hold = leaving && facts.holdOf(leaving);
-    return hold === undefined || !isAwaitedToItsEnd(hold);
+  const isAwaited = (pod: Pod): boolean => {
+    const hold = facts.holdOf(pod);
+    return hold !== undefined && isAwaitedToItsEnd(hold);
   };
+  const isInterrupted = (pod: Pod): boolean => nodeNames.has(podNodeName(pod)) && !isAwaited(pod);
+  const wouldMarkHelp = (pod: Pod): boolean => isAwaited(withOurAnnotation(pod));
 
   return [
     ...[...drains.values()].flatMap((pods) => findPodRisks(pods, facts)),
+    ...findHoldsOfStayingPods(drains, podsOn, facts),
     ...findRoomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
     // Jobs are checked on the original pods. `replaceOversizedPods` removes the containers of a
     // large pod, and those name the devices that a job uses.
-    ...findJobRisks(readOnce(objects, listJobs, checkedObjects.pods), isInterrupted, facts.now),
+    ...findJobRisks(readOnce(objects, listJobs, checkedObjects.pods), {
+      isInterrupted,
+      wouldMarkHelp,
+      now: facts.now,
+    }),
   ];
+}
+
+function describeServingPods(pods: readonly Pod[]): string {
+  const names = listed(pods.map(podName), 3);
+  return `pods without a controller that are node-critical or annotated with daemonset-pod are taken to serve their node, and are evicted last: ${names}`;
+}
+
+/** Reports the pods that stay on their node, and that `podHoldSelector` makes it wait for. */
+function findHoldsOfStayingPods(
+  drains: ReadonlyMap<string, readonly Pod[]>,
+  podsOn: (node: string) => readonly Pod[],
+  facts: DrainFacts,
+): readonly DrainRisk[] {
+  return [...drains].flatMap(([node, leaving]) =>
+    podsOn(node)
+      .filter((pod) => facts.holdOf(pod)?.cause === 'selector' && !leaving.includes(pod))
+      .map((pod) => ({ node, pod: podName(pod), ...checkDoNotDisturb(pod, facts)! })),
+  );
 }
 
 const optionNames: readonly (keyof DrainCheckOptions)[] = [

@@ -1,33 +1,17 @@
-// Which pods are critical, and which other pods they wait for. Critical pods leave a node last, as
-// in the kubelet's graceful shutdown: other pods may need their storage or network to stop cleanly.
+// Which pods leave a node last, and which other pods they wait for. Critical pods follow the
+// ordinary ones, as in the kubelet's graceful shutdown: other pods may need their storage or network
+// to stop cleanly. The pods that only serve the node follow all others.
 import type { Pod } from '@gardener-inplace/api';
 import { minute, parseTime } from '../objects/time.js';
 import { isDeletedWithoutGrace } from './grace.js';
-import { staysBecause } from './pods.js';
-
-/** Only the two system classes reach this priority (kubelet, `IsCriticalPodBasedOnPriority`). */
-const criticalPriority = 2_000_000_000;
-
-/** The values of the two PriorityClasses that are built into Kubernetes. */
-const systemPriorities: ReadonlyMap<string, number> = new Map([
-  ['system-node-critical', criticalPriority + 1000],
-  ['system-cluster-critical', criticalPriority],
-]);
+import { criticalPriority, podPriority, servesItsNode, staysBecause } from './pods.js';
 
 /** How long after its grace period a pod that has stopped may take to unmount its volumes. */
 const unmountMilliseconds = 2 * minute;
 
-/** Whether the pod has the priority of `system-cluster-critical` or `system-node-critical`. */
+/** Whether the pod has a system priority, or only serves its node. */
 export function isCritical(pod: Pod): boolean {
-  return (podPriority(pod) ?? 0) >= criticalPriority;
-}
-
-/**
- * Reads a pod's priority. The API server fills in `spec.priority`, so a pod from a manifest has
- * only the name of its class. The result is then undefined unless that is a system class.
- */
-export function podPriority({ spec }: Pod): number | undefined {
-  return spec?.priority ?? systemPriorities.get(spec?.priorityClassName ?? '');
+  return (podPriority(pod) ?? 0) >= criticalPriority || servesItsNode(pod);
 }
 
 /** Whether critical pods have to wait for this pod. */
@@ -36,7 +20,12 @@ export function goesBeforeCritical(
   now: string,
   cordonedSince: string | undefined,
 ): boolean {
-  if (isCritical(pod) || isDeletedWithoutGrace(pod)) return false;
+  return !isCritical(pod) && mayUseMounts(pod, now, cordonedSince);
+}
+
+/** Whether the pods that only serve the node have to wait for this pod. */
+export function mayUseMounts(pod: Pod, now: string, cordonedSince: string | undefined): boolean {
+  if (servesItsNode(pod) || isDeletedWithoutGrace(pod)) return false;
 
   const stayReason = staysBecause(pod, cordonedSince);
   if (stayReason === 'finished') return mayBeUnmounting(pod, now);

@@ -2,7 +2,6 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { isTerminating, memoized } from '../objects/helpers.js';
 import { readOnce } from '../objects/shared-reading.js';
-import { selectedPods } from '../policy/pod-selector.js';
 import { indexBudgets } from './budget-coverage.js';
 import { allowedDisruptions } from './budget-status.js';
 import { type DrainBlocker, evictionBlocker, needsBudgetConsent } from './budgets.js';
@@ -16,7 +15,7 @@ import {
   type ReplacementOutlook,
 } from './deadlocks.js';
 import { isRookOsdBudget } from './operators.js';
-import { staysBecause } from './pods.js';
+import { selectedPods, staysBecause } from './pods.js';
 
 export interface EvictionFacts extends DeadlockFacts {
   readonly podsOn: (node: string) => readonly Pod[];

@@ -5,7 +5,7 @@ import { podSelectsNode, requireTimestamp, toleratesAll } from '@gardener-inplac
 import { controllerOf, groupByNonEmptyKey, isReady } from '../objects/helpers.js';
 import { passReadingOn, readOnce } from '../objects/shared-reading.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
-import { resolvePodHoldTimeout } from '../policy/rules.js';
+import { resolvePodHoldSelector, resolvePodHoldTimeout } from '../policy/rules.js';
 import { indexBudgets } from './budget-coverage.js';
 import { isHealthyForBudget } from './budget-status.js';
 import { areAllNodesKnown, type NodeObjects } from './cluster.js';
@@ -59,6 +59,8 @@ export function gatherDrainFacts(cluster: ClusterObjects, options: FactOptions =
   const holdRules = {
     scope: options.podHolds ?? 'none',
     timeout: resolvePodHoldTimeout(policy ?? {}),
+    selector: resolvePodHoldSelector(policy ?? {}),
+    drainPodSelector: policy?.drainPodSelector,
     time: checkedNow === undefined ? undefined : Date.parse(checkedNow),
   };
 

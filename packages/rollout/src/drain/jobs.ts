@@ -10,7 +10,6 @@ import {
   podName,
 } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
-import { hasOurDoNotDisturbAnnotation } from './do-not-disturb.js';
 import { describeDevices } from './job-devices.js';
 import { staysBecause } from './pods.js';
 import { type DrainRisk, runsToCompletion } from './risks.js';
@@ -28,17 +27,24 @@ interface JobPod {
   readonly job: JobId;
 }
 
+/** What the drains do to pods. */
+interface JobFacts {
+  readonly isInterrupted: (pod: Pod) => boolean;
+  /** Whether our do-not-disturb annotation would make the pod's node wait until the pod has ended. */
+  readonly wouldMarkHelp: (pod: Pod) => boolean;
+  /** RFC 3339. Without it, the age of the jobs is unknown. */
+  readonly now: string | undefined;
+}
+
 /**
  * Reports one risk for each job that the drains interrupt. The risk names the job's first such pod,
  * and describes the whole job.
  *
  * @param jobs those of all nodes, because a job may also run on nodes that are not drained
- * @param now RFC 3339. Without it, the age of the jobs is unknown.
  */
 export function findJobRisks(
   jobs: readonly (readonly JobPod[])[],
-  isInterrupted: (pod: Pod) => boolean,
-  now: string | undefined,
+  { isInterrupted, wouldMarkHelp, now }: JobFacts,
 ): readonly DrainRisk[] {
   const risks: DrainRisk[] = [];
   for (const sortedPods of jobs) {
@@ -46,7 +52,7 @@ export function findJobRisks(
     if (evictedPod === undefined) continue;
 
     const job = observeJob(evictedPod.job, sortedPods, now);
-    risks.push(buildRisk(evictedPod, job));
+    risks.push(buildRisk(evictedPod, job, helpForJob(job, wouldMarkHelp)));
   }
   return risks.sort((a, b) => (a.pod < b.pod ? -1 : 1));
 }
@@ -214,14 +220,14 @@ function measureAge(pods: readonly Pod[], now: string | undefined): number | und
   return Number.isFinite(age) ? age : undefined;
 }
 
-function buildRisk({ pod, nodeName }: JobPod, job: RunningJob): DrainRisk {
+function buildRisk({ pod, nodeName }: JobPod, job: RunningJob, help: string): DrainRisk {
   return {
     node: nodeName,
     pod: podName(pod),
     kind: 'RUNNING_JOB',
     effect: isCheapToRestart(job) ? 'delays' : 'disrupts',
     detail: `belongs to ${job.title}, which ${describeJob(job)}`,
-    help: helpForJob(job),
+    help,
     job: { name: job.title, nodes: job.nodeNames },
   };
 }
@@ -252,11 +258,14 @@ function describeJob({ nodeNames, devices, ageMilliseconds }: RunningJob): strin
   return phrases.join(' ');
 }
 
-function helpForJob({ pods, nodeNames }: RunningJob): string {
+function helpForJob(
+  { pods, nodeNames }: RunningJob,
+  wouldMarkHelp: JobFacts['wouldMarkHelp'],
+): string {
   if (nodeNames.length > 1) {
     return 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then';
   }
-  if (pods.every(hasOurDoNotDisturbAnnotation)) {
+  if (!pods.every(wouldMarkHelp)) {
     return 'an eviction loses its unsaved work; hold the node until it has finished';
   }
   return 'an eviction loses its unsaved work; the annotation inplace.gardener.cloud/do-not-disturb=true on its pods lets it finish';

@@ -45,6 +45,11 @@ export interface DrainStepInput extends Omit<DrainInput, 'held'> {
   readonly protectedPods: ReadonlySet<string>;
   /** The other pods that a disruption budget covers. */
   readonly budgetedPods: ReadonlySet<string>;
+  /**
+   * The pods that the drain waits for instead of evicting them, each with the reason. That may be a
+   * pod which would not have to leave. Default: none.
+   */
+  readonly skippedPods?: ReadonlyMap<Pod, string>;
 }
 
 /** The response to the last eviction of a pod. Keep it in memory; losing it is harmless. */

@@ -1,11 +1,11 @@
 // Plans the next step of one node's drain. `pod-step.ts` decides for each pod. This file gathers
 // what those decisions share, and `eviction-limit.ts` says how many pods are evicted at once.
 import type { Pod } from '@gardener-inplace/api';
-import { goesBeforeCritical, isCritical } from './critical-pods.js';
+import { goesBeforeCritical, isCritical, mayUseMounts } from './critical-pods.js';
 import { limitEvictions } from './eviction-limit.js';
 import type { DrainExceptions, DrainStepInput, DrainPlan, WaitingPod } from './plan-types.js';
 import { decidePodStep, type ObservedDrain } from './pod-step.js';
-import { podsToDrain } from './pods.js';
+import { podsToDrain, servesItsNode } from './pods.js';
 
 /**
  * Plans the next step of a drain. Evicts the pods that are due, waits for those that are
@@ -18,8 +18,9 @@ export function planDrain(
   input: DrainStepInput,
   exceptions: DrainExceptions = { podsNotWaitedFor: [], isStalled: false },
 ): DrainPlan {
-  const { force, limits, volumes = [] } = input;
-  const remaining = podsToDrain(input.pods, input.time?.since);
+  const { force, limits, volumes = [], skippedPods = new Map<Pod, string>() } = input;
+  const leaving = podsToDrain(input.pods, input.time?.since);
+  const remaining = [...new Set([...leaving, ...skippedPods.keys()])];
   if (remaining.length === 0) {
     const isDrained = volumes.length === 0;
     return { isDrained, force, limits, evict: [], end: [], remove: [], waiting: [], volumes };
@@ -45,13 +46,16 @@ function observeDrain(
   exceptions: DrainExceptions,
   remaining: readonly Pod[],
 ): ObservedDrain {
-  const { time } = input;
+  const { pods, skippedPods = [], now, time } = input;
   const { timeoutSince } = exceptions;
   return {
     ...input,
     remaining,
     timeout: time && timeoutSince ? { ...time, since: timeoutSince } : time,
     mustCriticalPodsWait: mustCriticalPodsWait(input, exceptions),
+    mayMountsBeInUse:
+      pods.some((pod) => mayUseMounts(pod, now, time?.since)) ||
+      [...skippedPods].some(([pod]) => !servesItsNode(pod)),
     isStalled: exceptions.isStalled,
   };
 }

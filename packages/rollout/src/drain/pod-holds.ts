@@ -1,27 +1,35 @@
-// Says whether a pod holds its node back from a drain, and for how long. Work that cannot come back
-// is waited for without a limit: a marked pod that ends by itself, and a pod without a controller.
-// A pod is "marked" if it has a do-not-disturb annotation.
-import type { Pod } from '@gardener-inplace/api';
+// Says whether a pod holds its node back from a drain, and for how long. A node waits for the pods
+// that the policy selects, for "marked" pods, which have a do-not-disturb annotation, and for pods
+// without a controller. By default, only the wait for a marked service has a limit.
+import type { LabelSelector, Pod } from '@gardener-inplace/api';
+import { matches } from '@gardener-inplace/api/internal';
 import { controllerOf, isTerminating } from '../objects/helpers.js';
 import { millisecondsOf } from '../policy/policy.js';
 import {
+  type DoNotDisturbAnnotation,
   findDoNotDisturbAnnotation,
   hasOurDoNotDisturbAnnotation,
   isSafeToEvict,
+  onCompletion,
+  ourAnnotation,
 } from './do-not-disturb.js';
-import { staysBecause } from './pods.js';
+import { hasFinished, selectedPods, servesItsNode, staysBecause } from './pods.js';
+import { startDeadlineOf } from './starting-pods.js';
 
 /** How long a marked service is waited for by default. Its controller starts it again elsewhere. */
 const defaultServiceTimeout = millisecondsOf({}, 'podHoldTimeout');
 
+/** The controllers whose pods are known never to end. */
+const serviceKinds = new Set(['ReplicaSet', 'StatefulSet', 'ReplicationController']);
+
 /**
- * The pods for which a node waits before its drain.
+ * The pods for which a node waits before its drain, besides those of the `podHoldSelector`.
  *
  * - `all`: marked pods, and pods without a controller. InPlacePools, `runNodeRollout` and `roll`
  *   wait for these.
  * - `marked`: only pods with `inplace.gardener.cloud/do-not-disturb`, as in a Shoot's automatic
  *   pool. The autoscalers' annotations count too if the policy has a `podHoldTimeout`.
- * - `none`: a user selects the node, or Gardener drains it.
+ * - `none`: no pod at all. A user selects the node of a Shoot, or Gardener drains it.
  */
 export type PodHoldScope = 'all' | 'marked' | 'none';
 
@@ -30,18 +38,23 @@ export interface PodHoldRules {
   readonly scope: PodHoldScope;
   /** The policy's `podHoldTimeout` in milliseconds, if it has one. */
   readonly timeout: number | undefined;
-  /** The current time in milliseconds. Without it, no annotation has expired. */
+  /** The policy's `podHoldSelector`, if it has one. */
+  readonly selector?: LabelSelector | undefined;
+  /** The selector of the pods that a drain evicts. Default: all pods. */
+  readonly drainPodSelector?: string | undefined;
+  /** The current time in milliseconds. Without it, no hold has expired. */
   readonly time: number | undefined;
 }
 
 /** A pod for which its node waits. */
 export interface PodHold {
   readonly pod: Pod;
-  /** The annotation as `key=value`. Undefined if the pod only lacks a controller. */
-  readonly mark: string | undefined;
-  /** The hold ends without anyone's help: the pod runs to completion, or its annotation expires. */
+  readonly cause: 'selector' | 'annotation' | 'no-controller';
+  /** Why the pod is waited for, as a phrase that follows its name. */
+  readonly why: string;
+  /** The hold ends without anyone's help: the pod is expected to end, or the hold expires. */
   readonly isJob: boolean;
-  /** When the annotation expires, in milliseconds. `Infinity` if the hold has no known end. */
+  /** When the hold expires, in milliseconds. `Infinity` if it has no known end. */
   readonly expiresAt: number;
   /** How long the pod is waited for, in milliseconds. `Infinity` if there is no limit. */
   readonly timeout: number;
@@ -51,30 +64,93 @@ export interface PodHold {
 export function readPodHold(pod: Pod, rules: PodHoldRules): PodHold | undefined {
   if (rules.scope === 'none' || rules.timeout === 0) return undefined;
 
-  const annotation = findCountingAnnotation(pod, rules);
-  const isBare = controllerOf(pod) === undefined;
-  const isWaitedForAsBare = rules.scope === 'all' && isBare && pod.status?.phase !== 'Pending';
-  if (annotation === undefined && !isWaitedForAsBare) return undefined;
-  if (isSafeToEvict(pod) || isTerminating(pod) || staysBecause(pod) !== undefined) return undefined;
+  const hold = readSelectorHold(pod, rules) ?? readOwnHold(pod, rules);
+  if (hold === undefined || isSafeToEvict(pod) || isTerminating(pod)) return undefined;
+  return rules.timeout === undefined ? hold : { ...hold, timeout: rules.timeout };
+}
 
-  const expiresAt = annotation === undefined || isWaitedForAsBare ? Infinity : annotation.end;
-  // The pods of Jobs and other batch systems are never restarted once they have succeeded.
-  const runsToCompletion = (pod.spec?.restartPolicy ?? 'Always') !== 'Always';
-  const isJob = runsToCompletion || Number.isFinite(expiresAt);
+/** The selector also applies to a pod that no drain evicts, because a reboot stops that too. */
+function readSelectorHold(pod: Pod, { selector }: PodHoldRules): PodHold | undefined {
+  if (selector === undefined || hasFinished(pod)) return undefined;
+  if (!matches(selector, pod.metadata?.labels ?? {})) return undefined;
+
   return {
     pod,
-    mark: annotation && `${annotation.key}=${annotation.value}`,
-    isJob,
-    expiresAt,
-    timeout: rules.timeout ?? (runsToCompletion || isBare ? Infinity : defaultServiceTimeout),
+    cause: 'selector',
+    why: 'matches podHoldSelector',
+    isJob: mayEnd(pod) && staysBecause(pod) === undefined,
+    expiresAt: Infinity,
+    timeout: Infinity,
   };
 }
 
+/** Reads the hold that follows from the pod's annotations, or from its lack of a controller. */
+function readOwnHold(pod: Pod, rules: PodHoldRules): PodHold | undefined {
+  const annotation = findCountingAnnotation(pod, rules);
+  const marked = annotation && readAnnotationHold(pod, annotation);
+  const bare = rules.scope === 'all' ? readBareHold(pod, rules.time) : undefined;
+
+  const hold = bare !== undefined && bare.expiresAt > (marked?.expiresAt ?? 0) ? bare : marked;
+  if (hold === undefined || staysBecause(pod) !== undefined) return undefined;
+  return selectedPods([pod], rules.drainPodSelector).length > 0 ? hold : undefined;
+}
+
 /** An annotation for an autoscaler delays a Shoot's pool only if its owner has asked for that. */
-function findCountingAnnotation(pod: Pod, { scope, timeout, time }: PodHoldRules) {
+function findCountingAnnotation(
+  pod: Pod,
+  { scope, timeout, time }: PodHoldRules,
+): DoNotDisturbAnnotation | undefined {
   const countsOnlyOurs = scope === 'marked' && timeout === undefined;
-  if (countsOnlyOurs && !hasOurDoNotDisturbAnnotation(pod)) return undefined;
-  return findDoNotDisturbAnnotation(pod, time);
+  if (!countsOnlyOurs) return findDoNotDisturbAnnotation(pod, time);
+  return hasOurDoNotDisturbAnnotation(pod) ? ourAnnotation : undefined;
+}
+
+function readAnnotationHold(pod: Pod, annotation: DoNotDisturbAnnotation): PodHold {
+  const ends = isMeantToEnd(pod, annotation);
+  const isReplaceableService = !ends && controllerOf(pod) !== undefined;
+  return {
+    pod,
+    cause: 'annotation',
+    why: `has the annotation ${annotation.key}=${annotation.value}`,
+    isJob: ends || Number.isFinite(annotation.end),
+    expiresAt: annotation.end,
+    timeout: isReplaceableService ? defaultServiceTimeout : Infinity,
+  };
+}
+
+/**
+ * Whether the annotation asks to let the pod finish. Charts put those of the autoscalers on many
+ * services, only to keep a node from being scaled down.
+ */
+function isMeantToEnd(pod: Pod, annotation: DoNotDisturbAnnotation): boolean {
+  if (annotation === onCompletion) return true;
+  return annotation === ourAnnotation ? mayEnd(pod) : isNeverRestarted(pod);
+}
+
+/** An operator may end a pod that is always restarted, as KubeRay does when its job is over. */
+function mayEnd(pod: Pod): boolean {
+  if (isNeverRestarted(pod)) return true;
+
+  const controller = controllerOf(pod);
+  return controller !== undefined && !serviceKinds.has(controller.kind ?? '');
+}
+
+/** The pods of Jobs and other batch systems are never restarted once they have succeeded. */
+const isNeverRestarted = ({ spec }: Pod): boolean => (spec?.restartPolicy ?? 'Always') !== 'Always';
+
+function readBareHold(pod: Pod, time: number | undefined): PodHold | undefined {
+  if (controllerOf(pod) !== undefined || servesItsNode(pod)) return undefined;
+
+  const expiresAt = startDeadlineOf(pod);
+  if (time !== undefined && time >= expiresAt) return undefined;
+  return {
+    pod,
+    cause: 'no-controller',
+    why: 'has no controller to recreate it',
+    isJob: isNeverRestarted(pod) || Number.isFinite(expiresAt),
+    expiresAt,
+    timeout: Infinity,
+  };
 }
 
 export const isUnlimited = ({ timeout }: PodHold): boolean => timeout === Infinity;
@@ -82,11 +158,6 @@ export const isUnlimited = ({ timeout }: PodHold): boolean => timeout === Infini
 /** Whether the pod is never evicted: its hold has no limit, and does not expire. */
 export const isAwaitedToItsEnd = (hold: PodHold): boolean =>
   isUnlimited(hold) && hold.expiresAt === Infinity;
-
-/** Says why the pod is waited for, as a phrase that follows its name. */
-export function describeHold({ mark }: PodHold): string {
-  return mark === undefined ? 'has no controller to recreate it' : `has the annotation ${mark}`;
-}
 
 /** How a user ends a wait that has no limit. */
 export const endHoldHelp =

@@ -12,7 +12,7 @@ import {
   isGracePeriodOver,
 } from './grace.js';
 import type { DrainStepInput, DrainPlan, EvictionAnswer, WaitingPod } from './plan-types.js';
-import { isMoving } from './pods.js';
+import { isMoving, servesItsNode } from './pods.js';
 
 /** The input of a plan, with the facts that are the same for all pods. */
 export interface ObservedDrain extends Omit<DrainStepInput, 'pods' | 'time'> {
@@ -22,6 +22,8 @@ export interface ObservedDrain extends Omit<DrainStepInput, 'pods' | 'time'> {
   readonly timeout: DrainTime | undefined;
   /** Other pods, or their volumes, are still on the node and may need the critical pods. */
   readonly mustCriticalPodsWait: boolean;
+  /** A pod remains that may need those which only serve the node. No stalled drain changes that. */
+  readonly mayMountsBeInUse: boolean;
   /** The drain has made no progress for a long time. See `DrainExceptions`. */
   readonly isStalled: boolean;
 }
@@ -34,6 +36,9 @@ export function decidePodStep(pod: Pod, drain: ObservedDrain): PodStep {
   // Not even force helps with a pod that only its finalizers keep.
   if (isDeletedWithoutGrace(pod)) return wait(pod, describeTermination(pod));
   if (deletesAllPodsAtOnce(drain)) return 'deleteWithoutGrace';
+
+  const whySkipped = drain.skippedPods?.get(pod);
+  if (whySkipped !== undefined) return wait(pod, whySkipped);
 
   if (isTerminating(pod)) return decideForTerminatingPod(pod, drain);
   if (isLeftToItsController(pod, drain)) return decideForMovingPod(pod, drain);
@@ -84,6 +89,7 @@ function decideForMovingPod(pod: Pod, drain: ObservedDrain): PodStep {
 
 /** Whether the pod is critical, and its turn has not come yet. */
 function waitsAsCriticalPod(pod: Pod, drain: ObservedDrain): boolean {
+  if (drain.mayMountsBeInUse && servesItsNode(pod)) return true;
   return isCritical(pod) && drain.mustCriticalPodsWait;
 }
 

@@ -1,9 +1,10 @@
 // Finds the pods of a node, and says what each means for the node's drain: whether it has to leave,
-// and whether its own controller is already moving it.
+// whether it only serves the other pods, and whether its own controller is already moving it.
 import type { Pod } from '@gardener-inplace/api';
-import { cordonTaint, tolerates } from '@gardener-inplace/api/internal';
-import { groupByNonEmptyKey, lazy, memoized, podName } from '../objects/helpers.js';
+import { cordonTaint, matches, tolerates } from '@gardener-inplace/api/internal';
+import { controllerOf, groupByNonEmptyKey, lazy, memoized, podName } from '../objects/helpers.js';
 import { sortByNamespaceAndName } from '../objects/read.js';
+import { requirePodSelector } from '../policy/pod-selector.js';
 
 /** The kubelet sets this annotation on the mirror pod that represents a static pod. */
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
@@ -26,6 +27,22 @@ export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): reado
   return pods
     .filter((pod) => staysBecause(pod, cordonedSince) === undefined)
     .sort(byPriorityThenName);
+}
+
+/** Returns the pods of a node that its drain moves under a `drainPodSelector`, or all without one. */
+export function selectedPods(pods: readonly Pod[], text: string | undefined): readonly Pod[] {
+  if (text === undefined) return pods;
+  if (text === 'none') return [];
+
+  const selector = requirePodSelector(text);
+  const isSelected = ({ metadata }: Pod): boolean => matches(selector, metadata?.labels ?? {});
+  const selected = pods.filter(isSelected);
+
+  // A pod that the selector leaves on the node may need its mounts.
+  const leavesOrdinaryPod = pods.some(
+    (pod) => !isSelected(pod) && staysBecause(pod) === undefined && !servesItsNode(pod),
+  );
+  return leavesOrdinaryPod ? selected.filter((pod) => !servesItsNode(pod)) : selected;
 }
 
 function byPriorityThenName(a: Pod, b: Pod): number {
@@ -82,6 +99,43 @@ function hasReturnedDespiteCordon(pod: Pod, cordonedSince: string): boolean {
 export function toleratesCordon({ spec }: Pod): boolean {
   const tolerations = spec?.tolerations ?? [];
   return tolerations.some((toleration) => tolerates(toleration, cordonTaint));
+}
+
+// Pods that only serve their node
+
+/**
+ * Pod annotation, set by the pod's creator. With `true`, a pod without a controller only serves the
+ * other pods of its node, as a storage driver's mount pod does. It holds no node, and leaves last.
+ */
+export const daemonSetPodAnnotation = 'cluster-autoscaler.kubernetes.io/daemonset-pod';
+
+/** Only the two system classes reach this priority (kubelet, `IsCriticalPodBasedOnPriority`). */
+export const criticalPriority = 2_000_000_000;
+const nodeCriticalPriority = criticalPriority + 1000;
+
+/** The values of the two PriorityClasses that are built into Kubernetes. */
+const systemPriorities: ReadonlyMap<string, number> = new Map([
+  ['system-node-critical', nodeCriticalPriority],
+  ['system-cluster-critical', criticalPriority],
+]);
+
+/**
+ * Reads a pod's priority. The API server fills in `spec.priority`, so a pod from a manifest has
+ * only the name of its class. The result is then undefined unless that is a system class.
+ */
+export function podPriority({ spec }: Pod): number | undefined {
+  return spec?.priority ?? systemPriorities.get(spec?.priorityClassName ?? '');
+}
+
+/**
+ * Whether the pod has no controller, and declares that it is there for its node. The mount pods of
+ * Mountpoint for S3 and JuiceFS end only after the pods that use them have left
+ * (awslabs/mountpoint-s3-csi-driver#787).
+ */
+export function servesItsNode(pod: Pod): boolean {
+  const isLikeDaemon = pod.metadata?.annotations?.[daemonSetPodAnnotation] === 'true';
+  const isNodeCritical = (podPriority(pod) ?? 0) >= nodeCriticalPriority;
+  return (isLikeDaemon || isNodeCritical) && controllerOf(pod) === undefined;
 }
 
 // Pods that their own controller moves

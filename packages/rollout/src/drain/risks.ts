@@ -12,13 +12,8 @@ import {
   safeToEvictAnnotation,
 } from './do-not-disturb.js';
 import { graceMillisecondsOf } from './grace.js';
-import {
-  describeHold,
-  endHoldHelp,
-  isAwaitedToItsEnd,
-  isUnlimited,
-  type PodHold,
-} from './pod-holds.js';
+import { endHoldHelp, isAwaitedToItsEnd, isUnlimited, type PodHold } from './pod-holds.js';
+import { servesItsNode } from './pods.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
 export interface DrainRisk {
@@ -54,8 +49,9 @@ export interface DrainRisk {
      */
     | 'NO_ROOM'
     /**
-     * Delays: the pod has a do-not-disturb annotation, and its node waits until it has ended.
-     * Disrupts if that wait has a limit, or if the node does not wait. Fix: Let the pod finish.
+     * Delays: the pod has a do-not-disturb annotation or matches `podHoldSelector`, and its node
+     * waits until it has ended. Blocks if the selector matches a service. Disrupts if the wait has
+     * a limit, or if the node does not wait. Fix: Let the pod finish.
      */
     | 'DO_NOT_DISTURB'
     /**
@@ -71,8 +67,8 @@ export interface DrainRisk {
     | 'LONG_GRACE_PERIOD'
     /**
      * Blocks: the pod has no controller, so its node waits until it is gone. Only delays if the
-     * pod runs to completion. Disrupts if that wait has a limit, or if the node does not wait.
-     * Fix: Save its work and delete it, or run it from a Deployment, StatefulSet or Job.
+     * pod runs to completion or is starting. Disrupts if that wait has a limit, or if the node does
+     * not wait. Fix: Save its work and delete it, or run it from a Deployment, StatefulSet or Job.
      */
     | 'BARE_POD'
     /**
@@ -171,14 +167,23 @@ const allChecks: readonly RiskCheck[] = [
 /** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
 const terminatingPodChecks: readonly RiskCheck[] = [checkFinalizers, checkGracePeriod];
 
+/** A pod that only serves its node has nothing to lose, but may be slow to leave. */
+const servingPodChecks: readonly RiskCheck[] = [checkBudget, checkDoNotDisturb, checkGracePeriod];
+
 /** Lists the risks of a pod that has to leave its node. */
 export function assessPod(pod: Pod, facts: DrainFacts): readonly PodRisk[] {
   // Nothing else can happen to a job that is never evicted.
   const hold = findEndlessHold(pod, facts);
   if (hold?.isJob === true) return [describeWait(hold)];
 
-  const checks = isTerminating(pod) ? terminatingPodChecks : allChecks;
-  return checks.map((check) => check(pod, facts)).filter((risk) => risk !== undefined);
+  return chooseChecks(pod)
+    .map((check) => check(pod, facts))
+    .filter((risk) => risk !== undefined);
+}
+
+function chooseChecks(pod: Pod): readonly RiskCheck[] {
+  if (isTerminating(pod)) return terminatingPodChecks;
+  return servesItsNode(pod) ? servingPodChecks : allChecks;
 }
 
 // Disruption budgets
@@ -269,26 +274,24 @@ function findEndlessHold(pod: Pod, { holdOf }: DrainFacts): PodHold | undefined 
   return hold !== undefined && isAwaitedToItsEnd(hold) ? hold : undefined;
 }
 
-function describeWait(hold: PodHold): PodRisk {
+function describeWait({ pod, cause, why, isJob }: PodHold): PodRisk {
+  const isBareService = !isJob && controllerOf(pod) === undefined;
   return {
-    kind: hold.isJob && hold.mark !== undefined ? 'DO_NOT_DISTURB' : 'BARE_POD',
-    effect: hold.isJob ? 'delays' : 'blocks',
-    detail: `${describeHold(hold)}, so its node waits until it ${hold.isJob ? 'has ended' : 'is gone'}`,
+    kind: cause === 'no-controller' || isBareService ? 'BARE_POD' : 'DO_NOT_DISTURB',
+    effect: isJob ? 'delays' : 'blocks',
+    detail: `${why}, so its node waits until it ${isJob ? 'has ended' : 'is gone'}`,
     help: endHoldHelp,
   };
 }
 
-/** Reports a pod that is evicted in spite of its annotation, or once that has expired. */
-function checkDoNotDisturb(pod: Pod, { now, holdOf }: DrainFacts): PodRisk | undefined {
-  // Without a current time, an annotation with a duration counts as not yet expired.
-  const time = Date.parse(now ?? '') || undefined;
-  const mark = findDoNotDisturbAnnotation(pod, time);
-  if (mark === undefined || isSafeToEvict(pod)) return undefined;
-
-  const request = `asks not to be evicted (${mark.key}=${mark.value})`;
+/** Reports what becomes of a pod that has a do-not-disturb annotation, or that the policy selects. */
+export function checkDoNotDisturb(pod: Pod, { now, holdOf }: DrainFacts): PodRisk | undefined {
   const hold = holdOf(pod);
-  // `checkBarePod` reports the wait for such a pod.
-  if (hold !== undefined && isAwaitedToItsEnd(hold)) return undefined;
+  if (hold !== undefined && isAwaitedToItsEnd(hold)) return describeWait(hold);
+
+  const request = hold?.cause === 'selector' ? hold.why : describeRequest(pod, now);
+  if (request === undefined) return undefined;
+
   if (hold !== undefined && isUnlimited(hold)) {
     return {
       kind: 'DO_NOT_DISTURB',
@@ -306,6 +309,13 @@ function checkDoNotDisturb(pod: Pod, { now, holdOf }: DrainFacts): PodRisk | und
         : `${request}, but is evicted after a wait of ${durationText(hold.timeout)}`,
     help: `to let it finish, hold the node${hold === undefined ? '' : ' or raise podHoldTimeout'}`,
   };
+}
+
+function describeRequest(pod: Pod, now: string | undefined): string | undefined {
+  // Without a current time, an annotation with a duration counts as not yet expired.
+  const mark = findDoNotDisturbAnnotation(pod, Date.parse(now ?? '') || undefined);
+  if (mark === undefined || isSafeToEvict(pod)) return undefined;
+  return `asks not to be evicted (${mark.key}=${mark.value})`;
 }
 
 /** Every pod of a Job has this finalizer, and the Job controller removes it promptly. */
@@ -354,9 +364,18 @@ function checkGracePeriod(pod: Pod, facts: DrainFacts): PodRisk | undefined {
 function checkBarePod(pod: Pod, facts: DrainFacts): PodRisk | undefined {
   if (controllerOf(pod) !== undefined) return undefined;
 
-  const hold = findEndlessHold(pod, facts);
-  if (hold !== undefined) return describeWait(hold);
+  // `checkDoNotDisturb` reports a wait without an end.
+  const hold = facts.holdOf(pod);
+  if (hold !== undefined && isAwaitedToItsEnd(hold)) return undefined;
 
+  if (hold?.cause === 'no-controller' && isUnlimited(hold)) {
+    return {
+      kind: 'BARE_POD',
+      effect: 'delays',
+      detail: `${hold.why}, so its node waits an hour for it to start, and then until it is gone`,
+      help: endHoldHelp,
+    };
+  }
   return {
     kind: 'BARE_POD',
     effect: 'disrupts',

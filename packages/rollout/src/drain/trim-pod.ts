@@ -3,6 +3,7 @@
 import type { Condition, Pod } from '@gardener-inplace/api';
 import { kueueAnnotations, requiredAffinity } from '@gardener-inplace/api/internal';
 import type { ObjectInput } from '@gardener-inplace/node-state';
+import { controllerOf } from '../objects/helpers.js';
 import {
   type ContainerStatus,
   type Exit,
@@ -14,9 +15,14 @@ import {
   scheduledAt,
 } from '../objects/pod-status.js';
 import { readablePod } from '../objects/read.js';
-import { podPriority } from './critical-pods.js';
-import { findDoNotDisturbAnnotation, safeToEvictAnnotation } from './do-not-disturb.js';
-import { evictionInProgressAnnotation, mirrorAnnotation, staysBecause } from './pods.js';
+import { doNotDisturbKeys, findDoNotDisturbAnnotation } from './do-not-disturb.js';
+import {
+  daemonSetPodAnnotation,
+  evictionInProgressAnnotation,
+  mirrorAnnotation,
+  podPriority,
+  staysBecause,
+} from './pods.js';
 import { isAttachable } from './volumes.js';
 
 /**
@@ -41,6 +47,9 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
     status !== undefined && scheduledAt({ metadata, status }) !== scheduledAt({ metadata });
   const hasExpiringAnnotation = doNotDisturb !== undefined && doNotDisturb.end < Infinity;
 
+  // The init containers of such a pod show whether its node still waits for it.
+  const isStartingBarePod = status?.phase === 'Pending' && controllerOf({ metadata }) === undefined;
+
   // Absent fields are undefined rather than omitted, which gives all pods one compact layout in
   // memory.
   return {
@@ -54,7 +63,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
       deletionGracePeriodSeconds: metadata.deletionGracePeriodSeconds,
       finalizers: metadata.finalizers,
       labels: metadata.labels,
-      annotations: trimAnnotations(metadata.annotations, doNotDisturb?.key),
+      annotations: trimAnnotations(metadata.annotations),
       ownerReferences: metadata.ownerReferences,
     },
     spec: {
@@ -76,7 +85,10 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
         status?.conditions,
         ({ type }) => type === 'Ready' || type === 'DisruptionTarget',
       )?.map(trimCondition),
-      initContainerStatuses: trimContainerStatuses(status?.initContainerStatuses, isWaiting),
+      initContainerStatuses: trimContainerStatuses(
+        status?.initContainerStatuses,
+        isStartingBarePod ? () => true : isWaiting,
+      ),
       containerStatuses: trimContainerStatuses(status?.containerStatuses, isDown),
       ...((hasStartedLate || hasExpiringAnnotation) && {
         startTime: status?.startTime,
@@ -108,18 +120,16 @@ function filterCompactly<T>(
 const annotationsReadByPlans = new Set([
   mirrorAnnotation,
   evictionInProgressAnnotation,
-  safeToEvictAnnotation,
+  daemonSetPodAnnotation,
+  ...doNotDisturbKeys,
   ...kueueAnnotations,
 ]);
 
-/** Keeps the annotations that plans read, and the one by which the pod asks not to be evicted. */
 function trimAnnotations(
   annotations: Readonly<Record<string, string>> = {},
-  doNotDisturbKey?: string,
 ): Readonly<Record<string, string>> | undefined {
-  const kept = filterCompactly(
-    Object.entries(annotations),
-    ([key]) => annotationsReadByPlans.has(key) || key === doNotDisturbKey,
+  const kept = filterCompactly(Object.entries(annotations), ([key]) =>
+    annotationsReadByPlans.has(key),
   );
   return kept && Object.fromEntries(kept);
 }
@@ -154,18 +164,14 @@ function trimContainerStatus({ ready, state, restartCount, lastState }: Containe
     state: state && {
       waiting: state.waiting && { reason: state.waiting.reason },
       terminated: state.terminated && trimExit(state.terminated),
+      ...(state.running && { running: {} }),
     },
     restartCount,
-    lastState: lastState?.terminated && {
-      terminated: {
-        ...trimExit(lastState.terminated),
-        finishedAt: lastState.terminated.finishedAt,
-      },
-    },
+    lastState: lastState?.terminated && { terminated: trimExit(lastState.terminated) },
   };
 }
 
-/** Keeps the exit code, and the reason only where `wasEndedByReboot` needs it. */
-function trimExit({ exitCode, reason }: Exit) {
-  return exitCode === rebootExitCode ? { exitCode, reason } : { exitCode };
+/** Keeps the exit code and time, and the reason only where `wasEndedByReboot` needs it. */
+function trimExit({ exitCode, reason, finishedAt }: Exit) {
+  return exitCode === rebootExitCode ? { exitCode, reason, finishedAt } : { exitCode, finishedAt };
 }

@@ -266,7 +266,7 @@ export const blockerCodes = {
   HELD_BY_POD: is(
     ['planned'],
     wait(
-      'a pod on the node has a do-not-disturb annotation, or no controller',
+      'a pod on the node has a do-not-disturb annotation or no controller, or matches `podHoldSelector`',
       'to let the node start, annotate the pod with cluster-autoscaler.kubernetes.io/safe-to-evict=true',
     ),
   ),

@@ -15,7 +15,11 @@ export interface Exit {
 export interface ContainerStatus extends Omit<ApiStatus, 'state'> {
   readonly ready?: boolean;
   readonly restartCount?: number;
-  readonly state?: { readonly waiting?: { readonly reason?: string }; readonly terminated?: Exit };
+  readonly state?: {
+    readonly waiting?: { readonly reason?: string };
+    readonly running?: object;
+    readonly terminated?: Exit;
+  };
   readonly lastState?: { readonly terminated?: Exit };
 }
 

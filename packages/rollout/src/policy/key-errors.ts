@@ -52,15 +52,23 @@ export function* meaningErrors(policy: Unchecked): Generator<PolicyError> {
   yield* duplicateTimeoutErrors(policy);
 }
 
-function* podSelectorErrors({ drainPodSelector }: Unchecked): Generator<PolicyError> {
-  if (typeof drainPodSelector !== 'string') return;
+/** What users get by removing each selector. */
+const withoutSelector = [
+  ['drainPodSelector', 'to drain all pods'],
+  ['podHoldSelector', 'to wait only for the usual pods'],
+] as const;
 
-  // `all` and `true` are valid selectors. But they ask for a label of that name, so they would
-  // select no pod, which is the opposite of what the user means.
-  const isMeantAsAllPods = /^\s*(all|true)\s*$/i.test(drainPodSelector);
-  if (isMeantAsAllPods || parsePodSelector(drainPodSelector) === undefined) {
-    const expected = policyKeys.drainPodSelector.value.schema.title;
-    yield invalid('drainPodSelector', `must be ${expected}; to drain all pods, remove it`);
+function* podSelectorErrors(policy: Unchecked): Generator<PolicyError> {
+  for (const [key, purpose] of withoutSelector) {
+    const selector = policy[key];
+    if (typeof selector !== 'string') continue;
+
+    // `all` and `true` are valid selectors. But they ask for a label of that name, so they would
+    // select no pod, which is the opposite of what the user means.
+    const isMeantAsAllPods = /^\s*(all|true)\s*$/i.test(selector);
+    if (isMeantAsAllPods || parsePodSelector(selector) === undefined) {
+      yield invalid(key, `must be ${policyKeys[key].value.schema.title}; ${purpose}, remove it`);
+    }
   }
 }
 

@@ -97,10 +97,15 @@ export const scheduleKeys = {
   },
   podHoldTimeout: {
     value: duration,
-    help: "The longest wait for pods with a do-not-disturb annotation or without a controller. With `0s`, no pod is waited for. A node with a job is tainted when its turn comes. The wait begins then, and the node counts against `maxUnavailable`. For other pods, the wait begins when no other node can be updated. Their nodes all wait at the same time, or one zone after another with `order: zone-by-zone`. A Shoot's automatic pool waits only for annotated pods. There, the annotations of the cluster autoscaler and Karpenter count only if you set this field.",
+    help: "The longest wait for pods with a do-not-disturb annotation, without a controller, or matching `podHoldSelector`. With `0s`, no pod is waited for. The jobs that hold nodes when the pool first has room share one such wait. For a later job, it begins when its node is tainted, which counts against `maxUnavailable`. For other pods, it begins when no other node can be updated. Their nodes all wait at the same time, or one zone after another with `order: zone-by-zone`. In a Shoot's automatic pool, the annotations of the cluster autoscaler and Karpenter count only if you set this field. A node of a Shoot that you select waits for no pod.",
     default: '1h',
-    otherwise: 'no limit, but one hour for an annotated service that has a controller',
-    ignoredBy: userChooses,
+    otherwise: 'no limit, but one hour for an annotated service',
+  },
+  podHoldSelector: {
+    value: matching('^.{1,2000}$', 'a label selector such as app=ci-runner'),
+    help: "A node waits until its matching pods have ended, in any namespace, or until `podHoldTimeout`. That includes pods which no drain evicts, such as those of DaemonSets. Written as for kubectl's `--selector`.",
+    otherwise: 'not set',
+    agentLevel: 2,
   },
   compareWithBaseline: {
     value: flag,

@@ -1,6 +1,5 @@
-// Reads and applies `drainPodSelector`, which limits a drain to some of a node's pods.
-import type { LabelSelector, Pod } from '@gardener-inplace/api';
-import { matches } from '@gardener-inplace/api/internal';
+// Reads the label selectors of a policy: `drainPodSelector` and `podHoldSelector`.
+import type { LabelSelector } from '@gardener-inplace/api';
 
 type Requirement = NonNullable<LabelSelector['matchExpressions']>[number];
 
@@ -19,14 +18,11 @@ const setTerm = new RegExp(
 );
 const commaOutsideParentheses = /,(?![^()]*\))/;
 
-/** Returns the pods that a drain moves under a `drainPodSelector`. Without one, it moves all. */
-export function selectedPods(pods: readonly Pod[], text: string | undefined): readonly Pod[] {
-  if (text === undefined) return pods;
-  if (text === 'none') return [];
-
+/** @throws TypeError if the selector is malformed */
+export function requirePodSelector(text: string): LabelSelector {
   const selector = parsePodSelector(text);
   if (selector === undefined) throw new TypeError(`${JSON.stringify(text)} is not a pod selector.`);
-  return pods.filter(({ metadata }) => matches(selector, metadata?.labels ?? {}));
+  return selector;
 }
 
 /**

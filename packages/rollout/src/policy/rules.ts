@@ -1,9 +1,11 @@
 // Turns the schedule of a policy, which is the keys that say when a node may start, into numbers
 // and predicates. The rules in `core/gates/` read them to decide which nodes start.
+import type { LabelSelector } from '@gardener-inplace/api';
 import { minute } from '../objects/time.js';
 import { checkPolicyInUse, formatErrors } from './check.js';
 import { type KeyName, scheduleKeys } from './keys.js';
 import { matchesEntry } from './patterns.js';
+import { requirePodSelector } from './pod-selector.js';
 import { type CanonicalPolicy, millisecondsOf, type PoolPolicy, settingOf } from './policy.js';
 import { canonicalPolicy } from './spellings.js';
 
@@ -17,6 +19,7 @@ export interface Rules {
   readonly pauseBetweenWaves: number;
   /** Undefined if the policy sets no limit. */
   readonly podHoldTimeout: number | undefined;
+  readonly podHoldSelector: LabelSelector | undefined;
   /** Unlike the key of the policy, this includes `loadBalancerDelay`. */
   readonly expectedNodeDuration: number;
   readonly loadBalancerDelay: number;
@@ -63,6 +66,7 @@ export function resolveRules(written: PoolPolicy): Rules {
     soak,
     pauseBetweenWaves,
     podHoldTimeout: resolvePodHoldTimeout(policy),
+    podHoldSelector: resolvePodHoldSelector(policy),
     expectedNodeDuration:
       Math.ceil(millisecondsOf(policy, 'expectedNodeDuration')) + loadBalancerDelay,
     loadBalancerDelay,
@@ -93,6 +97,10 @@ function resolveSoak(policy: CanonicalPolicy): number {
 export function resolvePodHoldTimeout(policy: PoolPolicy): number | undefined {
   if (policy.podHoldTimeout === undefined) return undefined;
   return Math.ceil(millisecondsOf(policy, 'podHoldTimeout'));
+}
+
+export function resolvePodHoldSelector({ podHoldSelector }: PoolPolicy): LabelSelector | undefined {
+  return podHoldSelector === undefined ? undefined : requirePodSelector(podHoldSelector);
 }
 
 function createNameMatcher(entries: readonly string[]): (name: string | undefined) => boolean {

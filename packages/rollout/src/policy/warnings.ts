@@ -88,6 +88,7 @@ function ignoredKeysInManualPool(policy: PoolPolicy, driver: DriverName): readon
     ...ignoredKeys(policy, driver).filter(({ key }) => key !== 'manualMaximumParallel'),
     ...ignoredKeys(policy, 'by-hand'),
     ...findIgnoredLimit(policy, driver),
+    ...findIgnoredPodHolds(policy, driver),
   ];
 }
 
@@ -97,6 +98,14 @@ function findIgnoredLimit(policy: PoolPolicy, driver: DriverName): readonly Igno
   const isUsedAsDefault = driver === 'nodes' && policy.manualMaximumParallel === undefined;
   if (policy.maxUnavailable === undefined || isUsedAsDefault) return [];
   return [{ key: 'maxUnavailable', why: 'a manual pool uses manualMaximumParallel instead' }];
+}
+
+function findIgnoredPodHolds(policy: PoolPolicy, driver: DriverName): readonly IgnoredKey[] {
+  if (driver === 'nodes') return [];
+
+  return (['podHoldTimeout', 'podHoldSelector'] as const)
+    .filter((key) => policy[key] !== undefined)
+    .map((key) => ({ key, why: 'a node of a Shoot that you select waits for no pod' }));
 }
 
 function describeIgnoredKey({ key, why }: IgnoredKey): PolicyWarning {

@@ -26,7 +26,6 @@ import * as podRules from '../drain/pods.js';
 import * as volumes from '../drain/volumes.js';
 import { isDrainForced } from '../drivers/machines/context.js';
 import { readableBudget, readableMachine, readablePod, requireListOf } from '../objects/read.js';
-import { selectedPods } from '../policy/pod-selector.js';
 
 type Pods = readonly ObjectInput<Pod>[];
 type BudgetInput = ObjectInput<PodDisruptionBudget>;
@@ -60,7 +59,7 @@ export function podsToDrain(
     throw new TypeError('podsToDrain: the pod selector must be a string, such as "app=web".');
   }
   return podRules.podsToDrain(
-    selectedPods(requirePods(pods), podSelector),
+    podRules.selectedPods(requirePods(pods), podSelector),
     toTimestamp(cordonedSince),
   );
 }

@@ -254,8 +254,11 @@ describe('the risk of a running job', () => {
       risk: { help: expect.stringContaining('hold its nodes') },
     },
   ])('$rule', ({ pods, risk }) => {
-    expect(findJobRisks(listJobs(pods), ({ spec }) => spec?.nodeName === 'a', now)).toMatchObject([
-      risk,
-    ]);
+    const risks = findJobRisks(listJobs(pods), {
+      isInterrupted: ({ spec }) => spec?.nodeName === 'a',
+      wouldMarkHelp: ({ metadata }) => metadata?.annotations === undefined,
+      now,
+    });
+    expect(risks).toMatchObject([risk]);
   });
 });

@@ -30,6 +30,7 @@ const topics: Readonly<Record<string, readonly string[]>> = {
     'onDrainTimeout',
     'drainDespiteImpossibleBudgets',
     'drainPodSelector',
+    'podHoldSelector',
     'podHoldTimeout',
     'loadBalancerDelay',
     'maximumParallelEvictions',

@@ -24,7 +24,7 @@ const descriptions: Readonly<Record<string, string>> = {
   window:
     'When nodes may be updated. An update starts only if it is expected to finish before the window closes. An InPlacePool has no Shoot, so with `shoot` no update ever starts. Default: always.',
   podHoldTimeout:
-    'The longest wait for pods with a do-not-disturb annotation or without a controller. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. With `0s`, no pod is waited for. Default: no limit, but one hour for an annotated service that has a controller.',
+    'The longest wait for pods with a do-not-disturb annotation, without a controller, or matching `podHoldSelector`. The jobs that hold nodes when the pool first has room share one such wait. For later jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. With `0s`, no pod is waited for. Default: no limit, but one hour for an annotated service.',
   checks:
     'Requests or Prometheus queries that must pass before the update of a node, after it, or both. They are repeated, so they must not change anything. Default: none.',
   ...ofAction('checks', '2m'),

@@ -50,6 +50,7 @@ export function decideAutomaticStarts(
   return decideStarts({
     ...pool.context,
     nodes: [...offered.values(), ...pool.lostNodes],
+    listSimulatedNodes: () => [...pool.nodes.values()],
     freeSlots: selection.freeSlots,
     isBlocked(node) {
       const member = offered.get(node);

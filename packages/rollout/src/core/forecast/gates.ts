@@ -1,11 +1,17 @@
 // Lets a forecast ask the real gates what they would decide at a simulated time. The forecast does
 // not model these gates, so a new gate needs no code here.
-import type { Blocker } from '../../objects/blocker.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { lazy, memoized } from '../../objects/helpers.js';
+import { timestamp } from '../../objects/time.js';
 import { canceledDrainBlocker } from '../gates/canceled-drains.js';
 import { findObstacleWithoutStaging, poolGates } from '../gates/gates.js';
+import {
+  describeHoldingPod,
+  endOfContinuedHold,
+  listHoldsInRollout,
+} from '../gates/holding-pods.js';
 import { stagingFailure } from '../gates/staging.js';
-import { automaticNodes, type RolloutNode } from '../node.js';
+import { automaticNodes, hasManualSelection, type RolloutNode } from '../node.js';
 import type { RolloutContext, UnavailableNodes } from '../types.js';
 import { findEndOfWait, isExpired, maxExtensions, never } from './wait-ends.js';
 
@@ -91,7 +97,29 @@ function nodeBlockerAt(
   );
 
   // A drain that was canceled is assumed to succeed once its backoff is over.
-  return blocker ?? unlessExpired(backoffBlocker(rollout, member), now);
+  return (
+    blocker ??
+    unlessExpired(backoffBlocker(rollout, member), now) ??
+    unlessExpired(selectedNodeWait(rollout, member), now)
+  );
+}
+
+/**
+ * Returns how long a node that a user has selected waits for its pods, if that wait has an end. The
+ * simulation does not run the stages for such nodes, so a wait that has not begun counts from now.
+ */
+function selectedNodeWait(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  if (!hasManualSelection(member) || !member.marks.selected) return undefined;
+
+  const holds = listHoldsInRollout(rollout, member);
+  const progress = rollout.record?.progress;
+  const earlier = {
+    jobsSince: progress?.closed?.find(({ name }) => name === member.name)?.since,
+    servicesSince: progress?.podHoldSince,
+  };
+  const end = Math.max(...holds.map((hold) => endOfContinuedHold(hold, earlier, rollout.now)));
+  if (!Number.isFinite(end)) return undefined;
+  return blocked('HELD_BY_POD', describeHoldingPod(holds[0]!), { until: timestamp(end) });
 }
 
 function backoffBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {

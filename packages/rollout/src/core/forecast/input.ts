@@ -15,11 +15,12 @@ import { minReadyWait } from '../gates/min-ready.js';
 import { collectRolloutFacts } from '../gates/plan-starts.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
+import { listDrainHolds } from '../steps/drain-holds.js';
 import type { UpdateContext } from '../steps/driver.js';
 import { hasOutdatedClaim } from '../steps/update.js';
 import type { RolloutContext, RolloutFacts, StartLimits } from '../types.js';
 import { recoveredBudget } from './assumptions.js';
-import { isAwaitedToItsEnd } from '../../drain/pod-holds.js';
+import { isAwaitedToItsEnd, type PodHold } from '../../drain/pod-holds.js';
 import { listHoldsInRollout } from '../gates/holding-pods.js';
 import { longWaitBlocker } from '../gates/long-waits.js';
 import { type ForecastGates, forecastGates, permanentGateBlocker } from './gates.js';
@@ -203,7 +204,11 @@ function describeRunningUpdate(rollout: UpdateContext, member: RolloutNode): For
   if (phase === 'Draining') {
     // The drain is canceled if the pool has returned to the node's version.
     const isCanceled = member.isUpdated && marks.claim?.target !== member.target;
-    return isCanceled ? { stage: 'over' } : { stage: 'draining', since };
+    if (isCanceled) return { stage: 'over' };
+
+    const givesBack = (rollout.policy.onDrainTimeout ?? 'give-back') === 'give-back';
+    const obstacle = givesBack ? findEndlessWait(listDrainHolds(rollout, member)) : undefined;
+    return obstacle === undefined ? { stage: 'draining', since } : { state: 'waiting', obstacle };
   }
 
   const hasSucceeded = phase === 'Succeeded';
@@ -235,10 +240,16 @@ export function permanentObstacle(
   // A paused node does not become a candidate, whatever its gates say.
   if (member.isPaused && member.phase === 'Idle') return reasons.paused;
   if (gateBlocker !== undefined) return gateBlocker;
-  if (hasManualSelection(member)) return manualNodeObstacle(rollout, member);
 
-  // A forecast cannot know when a pod will end.
-  const hold = listHoldsInRollout(rollout, member).find(isAwaitedToItsEnd);
+  const manualObstacle = hasManualSelection(member)
+    ? manualNodeObstacle(rollout, member)
+    : undefined;
+  return manualObstacle ?? findEndlessWait(listHoldsInRollout(rollout, member));
+}
+
+/** A forecast cannot know when a pod will end. */
+function findEndlessWait(holds: readonly PodHold[]): Blocker | undefined {
+  const hold = holds.find(isAwaitedToItsEnd);
   return hold && longWaitBlocker(hold);
 }
 

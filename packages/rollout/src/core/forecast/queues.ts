@@ -94,7 +94,9 @@ function queueKey(
 ): string {
   const { name, node } = member;
   const hold = holdBlocker(node, context.now);
-  const podHolds = listHolds(context, node).map(({ isJob, expiresAt }) => `${isJob}:${expiresAt}`);
+  const podHolds = listHolds(context, node).map(
+    ({ isJob, expiresAt, timeout }) => `${isJob}:${expiresAt}:${timeout}`,
+  );
   const limitedLabels = Object.keys(context.policy.maxUnavailablePer ?? {});
   return [
     groups.indexOf(member.group),

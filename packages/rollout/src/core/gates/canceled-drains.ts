@@ -9,7 +9,7 @@ import { backoffUntil, formatRefusal, parseDrainRefusal } from '../../node/histo
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { formatTime, isoTime } from '../../objects/time.js';
-import { type CanceledDrain, hasManualSelection, type RolloutNode } from '../node.js';
+import { awaitsUserSelection, type CanceledDrain, type RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 import {
   findUnplacedPod,
@@ -76,8 +76,7 @@ function keepsItsTurn(
   if (parseDrainRefusal(candidate.node) !== undefined) return false;
 
   // The candidate does not wait for a node that cannot start.
-  const awaitsUser = hasManualSelection(member) && !member.marks.selected;
-  return !awaitsUser && rollout.obstacleOf(member) === undefined;
+  return !awaitsUserSelection(member) && rollout.obstacleOf(member) === undefined;
 }
 
 function describeWait(
@@ -156,6 +155,8 @@ export interface StuckPod {
   readonly cause: string;
   /** Set if a disruption budget refuses the pod's eviction. */
   readonly eviction?: Eviction | undefined;
+  /** The drain does not try to evict the pod, because the node has not waited it out. */
+  readonly isSkipped?: boolean;
 }
 
 /**
@@ -169,7 +170,8 @@ export function describeCanceledDrain(
   reason: string,
   stuck: StuckPod | undefined,
 ): { readonly message: string; readonly obstacle: Obstacle | undefined } {
-  if (stuck === undefined) return { message: reason, obstacle: undefined };
+  // The node waits for a skipped pod like any other node, and needs no backoff.
+  if (stuck === undefined || stuck.isSkipped) return { message: reason, obstacle: undefined };
 
   const obstacle = identifyObstacle(rollout, member, stuck.pod, stuck.eviction);
   const attempts = countEarlierAttempts(rollout, member, obstacle) + 1;

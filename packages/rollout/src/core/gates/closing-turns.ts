@@ -17,21 +17,21 @@ import { readWindows, windowWait } from './window.js';
 /** The nodes whose turn has come, by name. */
 export type Turns = ReadonlyMap<string, ClosedNode>;
 
-/**
- * Returns the stored turns that go on, each with the time at which its node is closed.
- *
- * @param wanted the waiting nodes that are neither held nor set aside
- * @param poolBlocker why no node of the pool may start
- */
-export function followTurns(
-  context: StartContext,
-  progress: RolloutProgress,
-  wanted: readonly RolloutNode[],
-  poolBlocker: Blocker | undefined,
-): Turns {
+/** The part of the queue that decides who keeps a turn. */
+interface Line {
+  /** The waiting nodes that are neither held nor set aside. */
+  readonly nodes: readonly RolloutNode[];
+  /** Why no node of the pool may start. */
+  readonly selectionBlocker: Blocker | undefined;
+  readonly freeSlots: number;
+}
+
+/** Returns the stored turns that go on, each with the time at which its node is closed. */
+export function followTurns(context: StartContext, progress: RolloutProgress, line: Line): Turns {
+  const { nodes: wanted, selectionBlocker: poolBlocker } = line;
   const { closed = [] } = progress;
   const turns = new Map<string, ClosedNode>();
-  if (closed.length === 0 || waitsForUser(context, poolBlocker)) return turns;
+  if (closed.length === 0 || waitsForUser(context, line)) return turns;
 
   const wantedByName = new Map(wanted.map((member) => [nameOf(member.node), member]));
   for (const turn of closed) {
@@ -45,8 +45,8 @@ export function followTurns(
 
 /** No node stays closed while the rollout cannot go on without a user. */
 function waitsForUser(
-  { realPool, freeSlots, nodes }: StartContext,
-  poolBlocker: Blocker | undefined,
+  { realPool, nodes }: StartContext,
+  { selectionBlocker: poolBlocker, freeSlots }: Line,
 ): boolean {
   // `awaitsUser` is about the state of the pool, and `poolBlocker` about its policy and its health.
   if (realPool?.awaitsUser === true) return true;

@@ -14,7 +14,12 @@ import { blocked, type Blocker, type Cause, createBlocker } from '../../objects/
 import { isReady, nameOf, zoneOf } from '../../objects/helpers.js';
 import { reasons, writeFailureBlocker } from '../../objects/reasons.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
-import { hasManualSelection, type RolloutNode, type SelectedBy } from '../node.js';
+import {
+  awaitsUserSelection,
+  hasManualSelection,
+  type RolloutNode,
+  type SelectedBy,
+} from '../node.js';
 import { isTracked } from '../observe/nodes.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import { wasUnhealthy } from '../record/unhealthy.js';
@@ -134,6 +139,12 @@ export function userRequestGate(
   { setAside, now }: Pick<StartContext, 'setAside' | 'now'>,
 ): Blocker | undefined {
   return setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
+}
+
+/** Whether the node waits for its update, and no user has to select or release it first. */
+export function isInLine(context: StartContext, member: RolloutNode): boolean {
+  if (member.state !== 'waiting' || awaitsUserSelection(member)) return false;
+  return userRequestGate(member.node, context) === undefined;
 }
 
 function askCallerGates(rollout: RolloutContext, { node }: RolloutNode): Blocker | undefined {

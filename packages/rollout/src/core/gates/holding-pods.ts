@@ -1,12 +1,14 @@
 // Finds the pods for which a node waits before its drain. drain/pod-holds.ts judges a single pod.
 // A node waits in one of three ways:
 //
-// - For jobs, it gets a turn in which it is closed to new pods: closing.ts.
+// - For jobs, it gets a turn in which it is closed to new pods: closing.ts. The pool's first jobs
+//   share one timeout: first-jobs.ts.
 // - For other pods with a timeout, it goes last, and shares that timeout with its like: this file.
 // - For a pod that shows no sign of ending and has no timeout, it leaves the line: long-waits.ts.
+//
+// A drain continues the wait for a pod that has come too late for these: steps/drain-holds.ts.
 import { marks, type Node } from '@gardener-inplace/api';
 import {
-  describeHold,
   isUnlimited,
   type PodHold,
   type PodHoldRules,
@@ -15,42 +17,77 @@ import {
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf, podName } from '../../objects/helpers.js';
 import { formatTime, timestamp } from '../../objects/time.js';
-import { selectedPods } from '../../policy/pod-selector.js';
 import { hasManualSelection, hasRunningUpdate, type RolloutNode } from '../node.js';
+import { findJobWaitStart } from '../record/job-waits.js';
+import type { PodWait } from '../record/track.js';
 import type { RolloutContext, StartContext } from '../types.js';
 
-type HoldContext = Pick<StartContext, 'kind' | 'rules' | 'time' | 'podsOn' | 'podSelector'>;
+type HoldContext = Pick<
+  StartContext,
+  'kind' | 'rules' | 'time' | 'podsOn' | 'podSelector' | 'progress'
+>;
 
-/** Lists the holds of the pods that the node's drain would evict. */
-export function listHolds(context: HoldContext, node: Node): readonly PodHold[] {
-  // A user who has selected the node has chosen its time.
-  if (node.metadata?.labels?.[marks.selected] !== undefined) return [];
-
-  const { kind, rules, time, podSelector } = context;
-  const holdRules: PodHoldRules = { scope: kind.podHoldScope, timeout: rules.podHoldTimeout, time };
+/** Lists the holds of a node's pods, including those of jobs that have had their shared timeout. */
+export function readHolds(context: HoldContext, nodeName: string): readonly PodHold[] {
+  const holdRules: PodHoldRules = {
+    scope: context.kind.podHoldScope,
+    timeout: context.rules.podHoldTimeout,
+    selector: context.rules.podHoldSelector,
+    drainPodSelector: context.podSelector,
+    time: context.time,
+  };
   const holds: PodHold[] = [];
-  for (const pod of context.podsOn(nameOf(node))) {
+  for (const pod of context.podsOn(nodeName)) {
     const hold = readPodHold(pod, holdRules);
-    if (hold !== undefined && selectedPods([pod], podSelector).length > 0) holds.push(hold);
+    if (hold !== undefined) holds.push(hold);
   }
   return holds;
 }
 
+/** Lists the holds of a node's pods. That of a first job expires with the timeout that it shares. */
+export function listRunningHolds(context: HoldContext, nodeName: string): readonly PodHold[] {
+  const holds = readHolds(context, nodeName);
+  const jobWaits = context.progress?.jobWaits;
+  if (jobWaits === undefined) return holds;
+
+  const withSharedTimeout = (hold: PodHold): PodHold => {
+    const since = hold.isJob ? findJobWaitStart(jobWaits, hold.pod) : undefined;
+    return since === undefined ? hold : { ...hold, expiresAt: endOfHolds([hold], since) };
+  };
+  return holds.map(withSharedTimeout).filter(({ expiresAt }) => expiresAt > context.time);
+}
+
+/** Whether a user has selected a waiting node of a Shoot, and so has chosen its time. */
+export function isWaitWaived({ kind }: Pick<HoldContext, 'kind'>, node: Node): boolean {
+  return !kind.selectedNodesWait && node.metadata?.labels?.[marks.selected] !== undefined;
+}
+
+/** Lists the holds for which a node waits before it gets its slot. */
+export function listHolds(context: HoldContext, node: Node): readonly PodHold[] {
+  return isWaitWaived(context, node) ? [] : listRunningHolds(context, nameOf(node));
+}
+
 /** The same as `listHolds`, for code outside the gates that has a whole rollout. */
 export function listHoldsInRollout(
-  { kind, rules, now, podsOn, disruptions }: RolloutContext,
+  rollout: RolloutContext,
   member: RolloutNode,
 ): readonly PodHold[] {
-  if (hasManualSelection(member)) return [];
+  return mayWaitForPods(rollout, member) ? listHolds(holdContextOf(rollout), member.node) : [];
+}
 
-  const context = {
-    kind,
-    rules: rules(),
-    time: Date.parse(now),
-    podsOn,
-    podSelector: disruptions.facts.podSelector,
+/** No node of a Shoot's manual pool waits for a pod. */
+export const mayWaitForPods = ({ kind }: RolloutContext, member: RolloutNode): boolean =>
+  kind.selectedNodesWait || !hasManualSelection(member);
+
+export function holdContextOf(rollout: RolloutContext): HoldContext {
+  return {
+    kind: rollout.kind,
+    rules: rollout.rules(),
+    time: Date.parse(rollout.now),
+    podsOn: rollout.podsOn,
+    podSelector: rollout.disruptions.facts.podSelector,
+    progress: rollout.record?.progress,
   };
-  return listHolds(context, member.node);
 }
 
 export const listJobs = (context: HoldContext, node: Node): readonly PodHold[] =>
@@ -66,9 +103,14 @@ export function endOfHolds(holds: readonly PodHold[], since: string): number {
   return Math.max(0, ...ends);
 }
 
+/** Returns when a hold is over, if its node continues an earlier wait at `since`. */
+export function endOfContinuedHold(hold: PodHold, earlier: PodWait, since: string): number {
+  const earlierSince = hold.isJob ? earlier.jobsSince : earlier.servicesSince;
+  return Math.min(endOfHolds([hold], earlierSince ?? since), endOfHolds([hold], since));
+}
+
 /** Names the pod, and says why it is waited for. */
-export const describeHoldingPod = (hold: PodHold): string =>
-  `pod ${podName(hold.pod)} ${describeHold(hold)}`;
+export const describeHoldingPod = ({ pod, why }: PodHold): string => `pod ${podName(pod)} ${why}`;
 
 export const othersFirstBlocker = (hold: PodHold): Blocker =>
   blocked('HELD_BY_POD', `${describeHoldingPod(hold)}, so other nodes go first`);
@@ -125,7 +167,7 @@ export function serviceHoldGate(
   if (context.time >= end) return undefined;
 
   const until = timestamp(end);
-  const release = first.mark === undefined ? 'be deleted' : 'lose the annotation';
+  const release = first.cause === 'annotation' ? 'lose the annotation' : 'be deleted';
   const help = `the node waits for the pod to ${release}, until ${formatTime(until)} at most`;
   return blocked('HELD_BY_POD', describeHoldingPod(first), { help, until });
 }

@@ -2,18 +2,24 @@
 // ever. So it leaves the line and stays open while it has a pod that shows no sign of ending: one
 // that does not run to completion, or a job that has outlasted the node's turn. Closing the node
 // would be of no use until that pod is gone. After some hours, the pool asks for a user.
-import { endHoldHelp, isUnlimited, type PodHold } from '../../drain/pod-holds.js';
+import { durationText } from '@gardener-inplace/api/internal';
+import {
+  endHoldHelp,
+  isAwaitedToItsEnd,
+  isUnlimited,
+  type PodHold,
+} from '../../drain/pod-holds.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, compareStrings, podName } from '../../objects/helpers.js';
 import { formatTime, minute, timestamp } from '../../objects/time.js';
-import type { RolloutNode } from '../node.js';
+import { awaitsUserSelection, hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { LongWait, RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { userRequestGate } from './gates.js';
+import { isInLine } from './gates.js';
 import { describeHoldingPod, listHolds } from './holding-pods.js';
 
 /** How long a node waits for a pod until the pool needs manual action, and how long turns last. */
-const patience = 6 * 60 * minute;
+export const patience = 6 * 60 * minute;
 
 /** This keeps the record small. */
 const maxStoredWaits = 200;
@@ -96,7 +102,7 @@ interface Found {
 /** Undefined if the node no longer waits for the pod. */
 function findAwaitedHold(context: StartContext, wait: LongWait): PodHold | undefined {
   const member = context.nodeNamed(wait.name);
-  if (member?.state !== 'waiting') return undefined;
+  if (member?.state !== 'waiting' || awaitsUserSelection(member)) return undefined;
 
   const holds = listHolds(context, member.node);
   return holds.find((hold) => isUnlimited(hold) && podKeyOf(hold) === wait.pod);
@@ -163,31 +169,57 @@ export function longWaitBlocker(hold: PodHold): Blocker {
   return blocked('HELD_BY_POD', cause, { help, until });
 }
 
-/** Names a pod that has held its node for hours. */
+type OverdueHold = Blocker & { readonly node: string };
+
+/** Names a pod that has held its node for hours, or that is about to. */
 export function findOverdueHold(
   context: StartContext,
   progress: RolloutProgress,
   poolBlocker: Blocker | undefined,
-): (Blocker & { readonly node: string }) | undefined {
+): OverdueHold | undefined {
   // A node is also closed ahead of a window, and its jobs delay nothing until that opens.
   const turns = poolBlocker === undefined ? (progress.closed ?? []) : [];
+  const waits = [...(progress.longWaits ?? []), ...turns];
 
-  for (const wait of [...(progress.longWaits ?? []), ...turns]) {
+  for (const wait of waits) {
     const member = context.nodeNamed(wait.name);
     if (member === undefined || context.time < Date.parse(wait.since) + patience) continue;
 
     // A user who holds the node or has set it aside is not waiting for its update.
-    if (userRequestGate(member.node, context) !== undefined) continue;
+    if (!isInLine(context, member)) continue;
 
     const holds = listHolds(context, member.node);
     const hold = findOldest(holds.filter(isUnlimited));
     if (hold === undefined) continue;
 
     const waiting = `${wait.name} has been waiting since ${formatTime(wait.since)}`;
-    const cause = `${waiting}, because ${describeHoldingPod(hold)}`;
-    return { ...blocked('HELD_BY_POD', cause, { help: endHoldHelp }), node: wait.name };
+    return overdueHold(wait.name, `${waiting}, because ${describeHoldingPod(hold)}`);
   }
-  return undefined;
+
+  const mayNodesStart = waits.length > 0 && poolBlocker === undefined;
+  return mayNodesStart ? findStandstill(context, progress) : undefined;
+}
+
+/** Several nodes are left, and each waits for an old pod. Nothing suggests that hours would help. */
+function findStandstill(context: StartContext, progress: RolloutProgress): OverdueHold | undefined {
+  const line = context.nodes.filter((member) => isInLine(context, member));
+  if (line.length < 2 || hasRunningUpdate(context)) return undefined;
+
+  const findOldHold = ({ node }: RolloutNode): PodHold | undefined =>
+    listHolds(context, node).find(
+      (hold) => isAwaitedToItsEnd(hold) && hasOutlivedTurn(context, progress, hold),
+    );
+  if (!line.every(findOldHold)) return undefined;
+
+  const first = line[0]!;
+  const age = durationText(turnLengthOf(context, progress));
+  const standstill = `each of the ${line.length} remaining nodes waits for a pod that is more than ${age} old`;
+  const example = `on ${first.name}, ${describeHoldingPod(findOldHold(first)!)}`;
+  return overdueHold(first.name, `${standstill}; ${example}`);
+}
+
+function overdueHold(node: string, cause: string): OverdueHold {
+  return { ...blocked('HELD_BY_POD', cause, { help: endHoldHelp }), node };
 }
 
 /** Lists when a wait becomes overdue or a turn runs out, in milliseconds. */

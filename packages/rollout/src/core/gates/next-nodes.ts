@@ -2,7 +2,7 @@
 // that we select, then those that users have selected.
 import type { Blocker } from '../../objects/blocker.js';
 import { countWhere } from '../../objects/helpers.js';
-import { automaticNodes, hasManualSelection } from '../node.js';
+import { automaticNodes, awaitsUserSelection, hasManualSelection } from '../node.js';
 import type { Observation } from '../observation.js';
 import type { StartContext } from '../types.js';
 import { emptyMap, type Queue } from './queue.js';
@@ -29,17 +29,26 @@ export function nextNodes(
     freeSlots,
     pickedEarlier: [],
   });
-  const freeForUsers = pool.realPool?.freeForUsers;
-  if (freeForUsers === undefined) return automaticQueue;
+  if (pool.realPool === undefined) return automaticQueue;
+
+  // A selected node that cannot start now may still have its turn, and be waiting for its pods.
+  const { freeForUsers } = pool.realPool;
+  const manualNodes = waiting.filter(hasManualSelection);
+  const waitsForPods = pool.kind.selectedNodesWait && !manualNodes.every(awaitsUserSelection);
+  if (freeForUsers === undefined && !waitsForPods) return automaticQueue;
 
   const userQueue = runQueue(pool, observation, {
     hasManualSelection: true,
-    nodes: waiting.filter(hasManualSelection),
+    nodes: manualNodes,
     selectionBlocker: undefined,
-    freeSlots: freeForUsers - countSlotsWithoutUpdate(pool, observation),
+    freeSlots: (freeForUsers ?? 0) - countSlotsWithoutUpdate(pool, observation),
     pickedEarlier: automaticQueue.picked,
   });
-  return joinQueues(automaticQueue, userQueue);
+  const joined = joinQueues(automaticQueue, userQueue);
+  if (!waitsForPods) return joined;
+
+  // Without Gardener, users select either all nodes of a pool or none.
+  return { ...joined, stored: userQueue.stored, nodeWaitBlocker: userQueue.jobsBlocker };
 }
 
 type QueueInput = Pick<

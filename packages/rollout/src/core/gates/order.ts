@@ -54,22 +54,19 @@ export function sortByTurn(
   nodes: readonly Node[],
   { turns, firstInWindow, trialNodes }: Preferences,
 ): readonly Node[] {
-  const { context, progress, tracks } = observation;
+  const { context, tracks } = observation;
   const inPolicyOrder = orderCandidates(nodes, context);
   const picksCanary = isCanaryNext(observation);
 
   const rankNode = (node: Node): number => {
     const name = nameOf(node);
-    if (isAnnounced(context, name)) return ranks.announced;
-
-    const holds = listHolds(context, node);
-    if (turns.has(name)) return holds.some(isUnlimited) ? ranks.closedWithoutLimit : ranks.closed;
+    const waitRank = rankByWaits(observation, node, turns);
+    if (turns.has(name) || waitRank === ranks.announced) return waitRank;
 
     const isTracked = tracks.has(name);
     const isCordoned = node.spec?.unschedulable === true;
     if (picksCanary && isCordoned && !isTracked) return ranks.cordonedCanary;
-    if (holds.some((hold) => hasOutlivedTurn(context, progress, hold))) return ranks.hasOldPod;
-    if (holds.length > 0) return ranks.hasHoldingPod;
+    if (waitRank !== ranks.ordinary) return waitRank;
     if (isTracked) return ranks.tracked;
     return trialNodes?.has(node) ? ranks.triesCanary : ranks.ordinary;
   };
@@ -78,6 +75,33 @@ export function sortByTurn(
     .map((node) => ({ node, rank: rankNode(node), isFirst: firstInWindow.has(node) }))
     .sort((a, b) => a.rank - b.rank || trueFirst(a.isFirst, b.isFirst))
     .map(({ node }) => node);
+}
+
+/** Sorts the nodes that users have selected. The policy's order does not apply to them. */
+export function sortSelectedNodes(
+  observation: Observation,
+  nodes: readonly Node[],
+  { turns }: Preferences,
+): readonly Node[] {
+  return nodes
+    .map((node) => ({ node, rank: rankByWaits(observation, node, turns) }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ node }) => node);
+}
+
+/** Ranks a node by the turn that it has, or else by the pods that it would have to wait for. */
+function rankByWaits(
+  { context, progress }: Observation,
+  node: Node,
+  turns: Preferences['turns'],
+): number {
+  const name = nameOf(node);
+  if (isAnnounced(context, name)) return ranks.announced;
+
+  const holds = listHolds(context, node);
+  if (turns.has(name)) return holds.some(isUnlimited) ? ranks.closedWithoutLimit : ranks.closed;
+  if (holds.some((hold) => hasOutlivedTurn(context, progress, hold))) return ranks.hasOldPod;
+  return holds.length > 0 ? ranks.hasHoldingPod : ranks.ordinary;
 }
 
 const trueFirst = (a: boolean, b: boolean): number => Number(b) - Number(a);

@@ -170,7 +170,8 @@ function buildStartLimits(rollout: RolloutContext, capacity: Capacity): StartLim
 
 function collectRealPoolFacts(rollout: RolloutContext, capacity: Capacity): RealPoolFacts {
   const { driver, cluster } = rollout;
-  const selectionBlocker = rollout.selectionBlocker();
+  // In a manual pool, the nodes that users have selected go on although we select none.
+  const blocker = rollout.isAuto ? rollout.selectionBlocker() : poolBlocker(rollout, undefined);
   const awaitingOtherPools = lazy(() => findNodesAwaitingOtherPools(rollout));
 
   return {
@@ -181,7 +182,7 @@ function collectRealPoolFacts(rollout: RolloutContext, capacity: Capacity): Real
     members: rollout.nodes,
     freeForUsers: countFreeSlotsForUsers(rollout, capacity),
     missingCount: driver.missingCount ?? 0,
-    awaitsUser: selectionBlocker !== undefined && needsManualAction(selectionBlocker),
+    awaitsUser: blocker !== undefined && needsManualAction(blocker),
     isAfterGap: driver.isAfterGap === true,
     staging: driver.staging,
     awaitsOtherPool: ({ node }) => awaitingOtherPools().has(node),
@@ -198,7 +199,9 @@ function countFreeSlotsForUsers(rollout: RolloutContext, capacity: Capacity): nu
 }
 
 function findNodesAwaitingOtherPools(rollout: RolloutContext): ReadonlySet<Node> {
-  const candidates = rollout.nodes.filter(({ phase }) => phase === 'Candidate');
+  const candidates = rollout.nodes.filter(
+    ({ phase }) => phase === 'Candidate' || phase === 'Selected',
+  );
   return collectNodes(
     candidates.filter((member) => rollout.obstacleOf(member)?.code === 'OTHER_POOL_BUSY'),
   );
@@ -235,13 +238,12 @@ function withoutHistory(
   rollout: RolloutContext,
   progress: RolloutProgress,
 ): RolloutProgress | undefined {
-  const { tracked, baselines, podHoldSince, closed, longWaits, turnLength, unplacedSince } =
-    progress;
+  const { tracked, baselines, unplacedSince } = progress;
+  const { podHoldSince, closed, firstJobs, jobWaits, longWaits, turnLength } = progress;
+  const podWaits = { podHoldSince, closed, firstJobs, jobWaits, longWaits, turnLength };
   const memory = extractMemory({ isRecurring: false }, progress);
 
-  const followsNodes = [tracked, podHoldSince, closed, longWaits, turnLength].some(
-    (field) => field !== undefined,
-  );
+  const followsNodes = [tracked, ...Object.values(podWaits)].some((field) => field !== undefined);
   // A recurring pool stores its memory outside the progress until its first node starts.
   const storesMemoryApart = rollout.kind.isRecurring && rollout.targets().progress === undefined;
   if (!followsNodes && (storesMemoryApart || isEmptyMemory(memory))) return undefined;
@@ -252,10 +254,7 @@ function withoutHistory(
     ...proofWithoutCanaries(progress),
     tracked,
     baselines,
-    podHoldSince,
-    closed,
-    longWaits,
-    turnLength,
+    ...podWaits,
     unplacedSince,
   };
 }

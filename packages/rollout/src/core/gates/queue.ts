@@ -2,16 +2,14 @@
 // on it that several stages share.
 import type { Node } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
-import { nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
-import { isAnnounced } from '../calls/hooks.js';
 import type { Turns } from './closing-turns.js';
 import { controlPlaneGate } from './control-plane.js';
-import { sortByTurn } from './order.js';
+import { sortByTurn, sortSelectedNodes } from './order.js';
 
 /** The waiting nodes on their way through the stages. Each stage returns what it changes. */
 export interface Queue {
@@ -68,7 +66,7 @@ export interface Queue {
   /** What the stages want to store in the progress. They add to it with `store`. */
   readonly stored: Pick<
     RolloutProgress,
-    'zone' | 'podHoldSince' | 'closed' | 'longWaits' | 'turnLength'
+    'zone' | 'podHoldSince' | 'closed' | 'firstJobs' | 'jobWaits' | 'longWaits' | 'turnLength'
   >;
   /** Returns the `lateSince` to store, given how many of the picked nodes do start. */
   readonly decideLateSince: (started: number) => string | undefined;
@@ -132,17 +130,8 @@ export function createQueueSorter(
 ): (nodes: readonly Node[]) => readonly Node[] {
   return (nodes) =>
     queue.hasManualSelection
-      ? sortAnnouncedFirst(observation.context, nodes)
+      ? sortSelectedNodes(observation, nodes, queue)
       : sortByTurn(observation, nodes, queue);
-}
-
-/**
- * The policy's order does not apply to the nodes that users have selected. Only a node whose start
- * has been announced to the hooks goes ahead.
- */
-function sortAnnouncedFirst(context: StartContext, nodes: readonly Node[]): readonly Node[] {
-  const rank = (node: Node): number => (isAnnounced(context, nameOf(node)) ? 0 : 1);
-  return nodes.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /**

@@ -4,10 +4,13 @@ import { isUnlimited } from '../../drain/pod-holds.js';
 import type { Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { Observation } from '../observation.js';
+import type { Track } from '../record/track.js';
 import type { StartContext } from '../types.js';
 import { closeForJobs } from './closing.js';
 import { followTurns } from './closing-turns.js';
+import { followFirstJobs } from './first-jobs.js';
 import {
+  isWaitWaived,
   listHolds,
   othersFirstBlocker,
   serviceHoldGate,
@@ -18,7 +21,12 @@ import { applyGate, eligibleNodes, type NodeGate, type Queue, store } from './qu
 
 /** Reads from the record which nodes were closed to new pods, and still have their turn. */
 export function restoreTurns(queue: Queue, { context, progress }: Observation): Partial<Queue> {
-  return { turns: followTurns(context, progress, queue.nodes, queue.selectionBlocker) };
+  return { turns: followTurns(context, progress, queue) };
+}
+
+/** Notes which jobs share one timeout. */
+export function shareJobTimeout(queue: Queue, { context, progress }: Observation): Partial<Queue> {
+  return store(queue, followFirstJobs(context, progress, queue.nodes, hasRoom(queue, context)));
 }
 
 /** Skips the nodes that wait, without a limit, for a pod that shows no sign of ending. */
@@ -89,10 +97,21 @@ export function awaitJobs(queue: Queue, { context }: Observation): Partial<Queue
 
   return {
     ...store(queue, { closed: closing.closed }),
-    picked: closing.picked,
+    picked: closing.picked.map((track) => withPodWait(track, queue, context)),
     skipped,
     jobsBlocker: closing.blocker,
   };
+}
+
+/** Tells the node's drain which pods have been waited out. */
+function withPodWait(track: Track, { turns, stored }: Queue, context: StartContext): Track {
+  const { node } = context.nodeNamed(track.name)!;
+  if (isWaitWaived(context, node)) return { ...track, podWait: { isWaived: true } };
+
+  const jobsSince = turns.get(track.name)?.since;
+  const servicesSince = stored.podHoldSince;
+  if (jobsSince === undefined && servicesSince === undefined) return track;
+  return { ...track, podWait: { jobsSince, servicesSince } };
 }
 
 /** A node that is to be removed keeps the surge in use, so the pool would seem to lack a slot. */

@@ -4,6 +4,7 @@
 // A node with jobs gets a turn before it starts: it is closed to new pods, so that the jobs can
 // finish. holding-pods.ts says for which pods a node waits.
 import { nameOf } from '../../objects/helpers.js';
+import { awaitsUserSelection } from '../node.js';
 import type { Observation } from '../observation.js';
 import { countMissingCanaries } from '../proof/canaries.js';
 import type { StartContext } from '../types.js';
@@ -30,6 +31,7 @@ import {
   awaitServices,
   findHeldSurplus,
   restoreTurns,
+  shareJobTimeout,
   skipLongWaits,
   yieldToOtherPools,
 } from './stages-pods.js';
@@ -79,6 +81,7 @@ export const stages: readonly Stage[] = [
 
   // Whose turn is it?
   restoreTurns, // Sets `turns`.
+  shareJobTimeout,
   skipLongWaits, // Changes `turns`. Comes early, so that such a node keeps no zone waiting.
   yieldToOtherPools, // Changes `turns`.
   applyZonesAndCanaryPlaces, // Sets `stored.zone`, `stagingPlaces`.
@@ -102,18 +105,29 @@ export const stages: readonly Stage[] = [
 
 /**
  * Fewer stages apply to a node that a user has selected, because the user has chosen its time. The
- * fields of the others keep their defaults: no node has a turn or is late, and `stagingPlaces` is
- * unlimited.
+ * fields of the others keep their defaults: no node is late, and `stagingPlaces` is unlimited.
  */
 export const stagesForUserSelection: readonly Stage[] = [
   applyUserRequests,
-  applyNeighbourRules,
   allowUserSelection,
+  leaveUnselectedNodes,
+  restoreTurns,
+  shareJobTimeout,
+  skipLongWaits,
+  yieldToOtherPools,
+  applyNeighbourRules,
+  awaitServices,
   restartLostNodes,
   pickNodes,
   awaitStaging,
+  awaitJobs,
   explainControlPlaneWaits,
 ];
+
+/** A node that no user has selected is not in line, and so waits for no pod yet. */
+function leaveUnselectedNodes({ nodes }: Queue): Partial<Queue> {
+  return { nodes: nodes.filter((member) => !awaitsUserSelection(member)) };
+}
 
 /** Skips the nodes that a user holds or has set aside. */
 function applyUserRequests(queue: Queue, { context }: Observation): Partial<Queue> {

@@ -6,12 +6,11 @@ import { durationText } from '@gardener-inplace/api/internal';
 import { isCritical } from '../../drain/critical-pods.js';
 import { longestGraceMilliseconds } from '../../drain/force.js';
 import { defaultGraceMilliseconds, graceMillisecondsOf } from '../../drain/grace.js';
-import { staysBecause } from '../../drain/pods.js';
+import { selectedPods, staysBecause } from '../../drain/pods.js';
 import { hasAttachableVolume } from '../../drain/volumes.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { compareStrings, lazy, listed, memoized, nameOf, podName } from '../../objects/helpers.js';
 import { minute, parseTime } from '../../objects/time.js';
-import { selectedPods } from '../../policy/pod-selector.js';
 import { resolvePolicy } from '../../policy/policy.js';
 import {
   isAlwaysOpen,

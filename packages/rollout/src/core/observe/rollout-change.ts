@@ -40,8 +40,9 @@ function resetProgress(context: StartContext, stored: RolloutProgress): RolloutP
   const memory = extractMemory(context.kind, stored);
 
   // The pods that nodes wait for are the same for any version.
-  const { longWaits, turnLength } = stored;
-  return { ...noProgress, ...memory, workloads, workloadFacts, unseenSince, longWaits, turnLength };
+  const { jobWaits, longWaits, turnLength } = stored;
+  const podWaits = { jobWaits, longWaits, turnLength };
+  return { ...noProgress, ...memory, workloads, workloadFacts, unseenSince, ...podWaits };
 }
 
 /**

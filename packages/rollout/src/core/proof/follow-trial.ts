@@ -3,9 +3,8 @@
 //
 // A workload trial (`givesBack`) only tries a failed workload, and does not update its node.
 // `record/trial.ts` lists the states of a stored trial, and the fields that each one has.
-import { podsToDrain } from '../../drain/pods.js';
+import { podsToDrain, selectedPods } from '../../drain/pods.js';
 import { own } from '../../objects/helpers.js';
-import { selectedPods } from '../../policy/pod-selector.js';
 import { isWaitingUnstarted, mayBeCanceled, type RolloutNode } from '../node.js';
 import { drainStartOf, earliestEvictionTime } from '../observe/nodes.js';
 import { loadingAllowance, startupAllowance } from '../observe/pod-problems.js';

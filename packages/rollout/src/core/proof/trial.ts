@@ -3,10 +3,9 @@
 // once the pods that have moved to updated nodes run there. `follow-trial.ts` follows that drain.
 import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/internal';
-import { podsToDrain } from '../../drain/pods.js';
+import { podsToDrain, selectedPods } from '../../drain/pods.js';
 import { describeNodeOutage } from '../../node/taints.js';
 import { controllerOf, isReady, lazy } from '../../objects/helpers.js';
-import { selectedPods } from '../../policy/pod-selector.js';
 import type { RolloutNode } from '../node.js';
 import { belongsToNode, shouldBeReady } from '../observe/pods.js';
 import type { Health } from '../observe/unhealthy-nodes.js';

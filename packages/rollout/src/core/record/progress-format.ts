@@ -66,6 +66,8 @@ const progressFields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   zone: text,
   podHoldSince: recent,
   closed: list(object({ name: text, since: recent, stuckSince: recent }, ['name', 'since'])),
+  firstJobs: text,
+  jobWaits: list(object({ since: recent, pods: text }, ['since', 'pods'])),
   longWaits: list(
     object({ name: text, pod: text, since: recent, turnLength: amount }, ['name', 'pod', 'since']),
   ),

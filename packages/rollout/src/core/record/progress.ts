@@ -125,6 +125,19 @@ export interface RolloutProgress {
    */
   readonly closed?: readonly ClosedNode[] | undefined;
   /**
+   * Set once the pool has had room under a `podHoldTimeout`. It lists the jobs that ran then, and
+   * whose nodes have not been in line since. Pods are hashes of their UIDs, separated by spaces.
+   *
+   * Written by `gates/first-jobs.ts`. Removed when no node is in line or is being updated.
+   */
+  readonly firstJobs?: string | undefined;
+  /**
+   * The jobs that share a `podHoldTimeout`, oldest wait first. It outlasts a new target.
+   *
+   * Written by `gates/first-jobs.ts`. The pods that are gone are removed when `firstJobs` is set.
+   */
+  readonly jobWaits?: readonly JobWait[] | undefined;
+  /**
    * The nodes that have left the line, because they wait for a pod that shows no sign of ending.
    * It outlasts a new target.
    *
@@ -418,6 +431,14 @@ export interface ClosedNode {
    * for its jobs, for another update or for a known time. After an hour, the node loses its turn.
    */
   readonly stuckSince?: string | undefined;
+}
+
+/** An entry of `jobWaits`. */
+export interface JobWait {
+  /** When the timeout of these jobs began. */
+  readonly since: string;
+  /** The jobs, written as in `firstJobs`. */
+  readonly pods: string;
 }
 
 /** An entry of `longWaits`. */

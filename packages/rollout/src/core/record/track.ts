@@ -60,10 +60,25 @@ export interface Track {
   /** It is a control plane node. This is stored because it still matters when the Node is gone. */
   readonly isControlPlane?: boolean | undefined;
   /**
+   * How far the node had come in its wait for pods when it got its slot. Its drain continues that
+   * wait. Written by `gates/stages-pods.ts`, and absent if the node had not waited.
+   */
+  readonly podWait?: PodWait | undefined;
+  /**
    * Absent if the update was first seen after its drain. Removed when another pool updates the
    * node.
    */
   readonly baseline?: Baseline | undefined;
+}
+
+/** Since when a node has waited for its pods. */
+export interface PodWait {
+  /** When it was closed to new pods, which began the timeout of its jobs. */
+  readonly jobsSince?: string | undefined;
+  /** When the timeout of the pool's services began. */
+  readonly servicesSince?: string | undefined;
+  /** A user has selected this node of a Shoot, so it waits for no pod. */
+  readonly isWaived?: boolean | undefined;
 }
 
 /** A track as it is stored. */
@@ -128,7 +143,7 @@ interface BaselineTable {
 
 /** Puts the fields in a fixed order, and leaves out the flags that are false. */
 function packTrack(track: Track, table: BaselineTable): StoredTrack {
-  const { name, uid, startedAt, state, since, isControlPlane, baseline } = track;
+  const { name, uid, startedAt, state, since, isControlPlane, podWait, baseline } = track;
   return {
     name,
     uid,
@@ -138,6 +153,7 @@ function packTrack(track: Track, table: BaselineTable): StoredTrack {
     hasFailed: track.hasFailed ? true : undefined,
     hasFailedCheck: track.hasFailed && track.hasFailedCheck ? true : undefined,
     ...(isControlPlane && { isControlPlane }),
+    ...(podWait && { podWait }),
     baseline: baseline === undefined ? undefined : indexBaseline(baseline, table),
   };
 }
@@ -167,6 +183,7 @@ export const trackShape = object(
     hasFailed: flag,
     hasFailedCheck: flag,
     isControlPlane: flag,
+    podWait: object({ jobsSince: recent, servicesSince: recent, isWaived: flag }),
     baseline: amount,
   },
   ['name', 'uid', 'startedAt', 'state'],

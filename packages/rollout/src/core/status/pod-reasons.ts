@@ -5,12 +5,12 @@ import { isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';
 import type { DrainPlan, EvictionAnswer } from '../../drain/plan-types.js';
 import { isLeftForLast } from '../../drain/pod-step.js';
-import { clockSkewMilliseconds, podsToDrain } from '../../drain/pods.js';
+import { clockSkewMilliseconds, podsToDrain, selectedPods } from '../../drain/pods.js';
 import { blocked, type Blocker, type BlockerCode } from '../../objects/blocker.js';
 import { listed, own, podName } from '../../objects/helpers.js';
 import { formatTime, parseTime } from '../../objects/time.js';
-import { selectedPods } from '../../policy/pod-selector.js';
 import { unplacedClause } from '../gates/canceled-drains.js';
+import { describeHoldingPod } from '../gates/holding-pods.js';
 import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { Refusal } from '../steps/drain-progress.js';
@@ -46,6 +46,7 @@ export function whyNodeIsNotEmpty(
   const outlook = describeOutlook(rollout, member, drain);
   return (
     refusedEvictionReason(rollout, drain, outlook) ??
+    skippedPodReason(drain, outlook) ??
     returnedPodReason(rollout, member, outlook) ??
     nextStepReason(drain.plan) ??
     leavingPodOrVolumeReason(rollout, member, drain.plan)
@@ -95,6 +96,15 @@ function classifyRefusal({ outcome, detail }: Refusal): BlockerCode {
   // A denial by a webhook or an admission policy may come with any status code.
   if (isAdmissionDenial(detail)) return refusalCodes.blocked;
   return own(refusalCodes, outcome) ?? refusalCodes.error;
+}
+
+function skippedPodReason({ holds }: Drain, { timeoutClause }: Outlook): Blocker | undefined {
+  const [hold] = holds;
+  if (hold === undefined) return undefined;
+  return blocked(
+    'HELD_BY_POD',
+    `${describeHoldingPod(hold)}, so the drain skips it${timeoutClause}`,
+  );
 }
 
 function returnedPodReason(

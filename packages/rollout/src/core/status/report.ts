@@ -1,20 +1,20 @@
 // Builds the parts of a report that are the same for every kind of pool: the entry of each node,
 // the notes on its drain, and the counts of the pool's unavailable nodes.
-import type { Node } from '@gardener-inplace/api';
+import type { Node, Pod } from '@gardener-inplace/api';
 import type { Finding, Leader, Phase } from '@gardener-inplace/node-state';
 import type { Staging } from '@gardener-inplace/node-state/agent';
 import { holdsSlot, lint, stagingOf, taintedBy } from '@gardener-inplace/node-state/internal';
 import { findPodRisks, summarizeRisks } from '../../drain/check.js';
 import { longestGraceMilliseconds } from '../../drain/force.js';
-import { isMoving, podsToDrain, staysBecause } from '../../drain/pods.js';
+import { isMoving, podsToDrain, selectedPods, staysBecause } from '../../drain/pods.js';
 import { type AgentProblem, readAgentProblems } from '../../node/agent-problems.js';
 import { closedBy } from '../../node/closed.js';
 import { type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
 import { countWhere, nameOf, podName, zoneOf } from '../../objects/helpers.js';
-import { selectedPods } from '../../policy/pod-selector.js';
 import { listHoldsInRollout } from '../gates/holding-pods.js';
 import type { RolloutNode } from '../node.js';
 import type { Starts } from '../outcome.js';
+import { listDrainHolds } from '../steps/drain-holds.js';
 import type { Budget, RolloutContext } from '../types.js';
 import { type BlockerEvidence, type BlockerSubject, describePodErrors } from './evidence.js';
 import { type NodeVersions, readNodeVersions } from './versions.js';
@@ -153,18 +153,21 @@ export function listDrainNotes(
   const { claim } = member.marks;
   if (isUpdated && claim === undefined) return [];
 
-  const waitsForPods = claim === undefined && !isDrainedByManager;
-  const holds = waitsForPods ? listHoldsInRollout(rollout, member) : [];
+  const listHolds = claim === undefined ? listHoldsInRollout : listDrainHolds;
+  const holds = isDrainedByManager ? [] : listHolds(rollout, member);
+  const holdOf = (pod: Pod) => holds.find((hold) => hold.pod === pod);
   const pods = selectedPods(podsOn(name), policy.drainPodSelector);
   const drainPolicy = isDrainedByManager ? { ...policy, onDrainTimeout: 'force' as const } : policy;
   const risks = findPodRisks(podsToDrain(pods, claim?.since), {
     drainTimeoutMilliseconds: longestGraceMilliseconds(drainPolicy, settings),
     now,
-    holdOf: (pod) => holds.find((hold) => hold.pod === pod),
+    holdOf,
     ...withoutClusterRisks,
   });
 
-  const returnedPods = pods.filter((pod) => staysBecause(pod, claim?.since) === 'returned');
+  const returnedPods = pods.filter(
+    (pod) => staysBecause(pod, claim?.since) === 'returned' && holdOf(pod) === undefined,
+  );
   const whyItStays =
     'tolerates the cordon (node.kubernetes.io/unschedulable) and came back, so it stays';
   return [

@@ -1,12 +1,16 @@
 // Decides what a pool waits for, and whether that wait is planned, as for a maintenance window. A
 // pool counts as stuck after an hour of unplanned waiting without progress. The stall clock in
 // `record/stall.ts` measures that hour.
+import { isUnlimited } from '../../drain/pod-holds.js';
 import { holdBlocker } from '../../node/hold.js';
 import { loadBalancerDelayEnd } from '../../node/load-balancers.js';
 import { type Blocker, hasTrait } from '../../objects/blocker.js';
-import { hasManualSelection } from '../node.js';
+import { patience } from '../gates/long-waits.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
+import { drainStartOf } from '../observe/nodes.js';
 import type { Starts } from '../outcome.js';
 import { wasSoakRestarted } from '../proof/state.js';
+import { listDrainHolds } from '../steps/drain-holds.js';
 import type { RolloutContext } from '../types.js';
 import type { StatusLine } from './lines.js';
 import { awaitsTarget } from './reasons.js';
@@ -111,10 +115,23 @@ function shouldMakeProgress(
   return !isPlannedBlocker(line.reason(), input);
 }
 
-/** A drain waits as planned only for load balancers, or if a pause keeps its next target back. */
+/**
+ * A drain waits as planned only for load balancers, for a pod that it skips, or if a pause keeps
+ * its next target back.
+ */
 function mayDrainWaitAsPlanned(rollout: RolloutContext, line: StatusLine): boolean {
-  if (line.member === undefined) return true;
-  return isLeavingLoadBalancers(rollout, line) || awaitsTarget(line.member);
+  const { member } = line;
+  if (member === undefined) return true;
+  return (
+    isLeavingLoadBalancers(rollout, line) || awaitsTarget(member) || awaitsPod(rollout, member)
+  );
+}
+
+/** A wait without a limit needs a user after some hours, as it does before a drain. */
+function awaitsPod(rollout: RolloutContext, member: RolloutNode): boolean {
+  const holds = listDrainHolds(rollout, member);
+  const waited = Date.parse(rollout.now) - Date.parse(drainStartOf(member) ?? '');
+  return holds.length > 0 && (waited < patience || !holds.some(isUnlimited));
 }
 
 function isLeavingLoadBalancers({ now }: RolloutContext, { phase, member }: StatusLine): boolean {

@@ -72,6 +72,8 @@ function manualSelectionReason(rollout: RolloutContext, member: RolloutNode): Bl
   const limitBlocker = manualLimitReason(rollout);
   if (limitBlocker !== undefined) return limitBlocker;
 
+  if (starts.blocker?.code === 'HELD_BY_POD') return starts.blocker;
+
   // Checks and hooks also apply to a node that a user has selected.
   const awaitsCall = hasTrait(starts.blocker, 'call') || starts.blocker?.code === 'CHECK_FAILED';
   return awaitsCall ? starts.blocker : undefined;

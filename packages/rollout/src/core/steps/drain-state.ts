@@ -2,12 +2,15 @@
 // do, and whether pods are deleted instead of evicted.
 import type { Pod } from '@gardener-inplace/api';
 import { type ForceReason, forceReason } from '../../drain/force.js';
-import { podsToDrain } from '../../drain/pods.js';
+import type { PodHold } from '../../drain/pod-holds.js';
+import { podsToDrain, selectedPods } from '../../drain/pods.js';
 import { isoTime } from '../../objects/time.js';
-import { selectedPods } from '../../policy/pod-selector.js';
+import type { StuckPod } from '../gates/canceled-drains.js';
+import { describeHoldingPod } from '../gates/holding-pods.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 import { type DrainClock, observeClock } from './drain-clock.js';
+import { listDrainHolds } from './drain-holds.js';
 import { findStuckPods } from './drain-stuck-pods.js';
 import {
   computeDeadlines,
@@ -27,6 +30,8 @@ export interface DrainState {
   /** The node's pods that match `drainPodSelector`, including those that never have to leave. */
   readonly selected: readonly Pod[];
   readonly remaining: RemainingPods;
+  /** The holds of the remaining pods that the drain skips. Empty if the drain is forced. */
+  readonly holds: readonly PodHold[];
   /** The remaining pods that the timeout must not delete. */
   readonly protectedPods: ReadonlySet<Pod>;
   readonly onTimeout: TimeoutAction;
@@ -47,9 +52,14 @@ export function observeDrain(
   since: string,
 ): DrainState {
   const selected = selectedPods(rollout.podsOn(member.name), rollout.disruptions.facts.podSelector);
-  const pods = podsToDrain(selected, since);
+  const holds = listDrainHolds(rollout, member);
+  const heldPods = holds.map(({ pod }) => pod);
+  const leaving = podsToDrain(selected, since).filter((pod) => !heldPods.includes(pod));
+  const pods = [...leaving, ...heldPods];
+
   const clock = observeClock(rollout, member, since, pods);
-  const remaining = { all: pods, stuck: findStuckPods(rollout, member, pods, clock) };
+  const stuck = [...findStuckPods(rollout, member, leaving, clock), ...holds.map(asSkippedPod)];
+  const remaining = { all: pods, stuck };
 
   const onTimeout = decideTimeoutAction(rollout, member, remaining, clock);
   const deletion = findAllowedDeletion(onTimeout, clock);
@@ -73,12 +83,17 @@ export function observeDrain(
     clock,
     selected,
     remaining,
+    holds: force === undefined ? holds : [],
     protectedPods: new Set(pods.filter((pod) => !deletablePods.includes(pod))),
     onTimeout,
     deadlines: computeDeadlines(onTimeout, clock),
     timeoutStart,
     force,
   };
+}
+
+function asSkippedPod(hold: PodHold): StuckPod {
+  return { pod: hold.pod, cause: describeHoldingPod(hold), isSkipped: true };
 }
 
 /** Whether a user asked for force or a Machine's node is broken. No pod is protected then. */

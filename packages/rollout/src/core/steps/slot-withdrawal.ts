@@ -34,11 +34,11 @@ export function isTooLate(rollout: UpdateContext, member: RolloutNode, slot: Slo
   const starts = rollout.starts();
   if (isHeldBackByHealth(starts, member)) return true;
   if (areChecksStale(starts, slot, rollout.now)) return true;
+  if (hasPodsToWaitFor(rollout, member)) return true;
 
   // A user who selects a node has chosen the time too, so the remaining rules do not apply.
   if (hasManualSelection(member)) return false;
 
-  if (hasPodsToWaitFor(rollout, member)) return true;
   if (hasCanaryProblem(starts)) return !mayStartDespiteCanaryProblem(starts, member);
   return hasMissedWindow(createTimingContext(rollout), starts, member, slot);
 }

@@ -17,7 +17,7 @@ import { buildDrainedCheck, buildDrainWrites } from '../../drain/writes.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
-import { selectedPods } from '../../policy/pod-selector.js';
+import { selectedPods } from '../../drain/pods.js';
 import type { ConductedNode } from './conducted-nodes.js';
 import { isGardenerUpdating, releaseWrites, timedOutDrainWrite } from './cordon.js';
 import type { ConductorRollout } from './driver.js';
@@ -140,12 +140,12 @@ function continueDrain(
 function endOfWaitForOtherConductor(
   { policy }: ConductorRollout,
   { node }: ConductedNode,
-  { stuck, refusal }: Drain,
+  { stuck, holds, refusal }: Drain,
   since: string,
 ): number {
   const isBlockedByBudget = stuck.some(({ eviction }) => eviction !== undefined);
   const isEvictionRefused = refusal !== undefined && refusal.outcome !== 'forbidden';
-  const isPodProtected = isBlockedByBudget || isEvictionRefused;
+  const isPodProtected = isBlockedByBudget || isEvictionRefused || holds.length > 0;
   if (!isPodProtected) return Date.parse(since) + otherConductorGraceMilliseconds;
 
   const lastProgress = Date.parse(drainNoteOf(node).at ?? since);

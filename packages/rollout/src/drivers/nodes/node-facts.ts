@@ -2,10 +2,9 @@
 // it has the target.
 import { marks, type Node } from '@gardener-inplace/api';
 import { hasOpenAttempt, holdsSlot } from '@gardener-inplace/node-state/internal';
-import { podsToDrain } from '../../drain/pods.js';
+import { podsToDrain, selectedPods } from '../../drain/pods.js';
 import { findStartupTaint } from '../../node/taints.js';
 import { isReady, isTerminating, nameOf } from '../../objects/helpers.js';
-import { selectedPods } from '../../policy/pod-selector.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { NodeFacts } from '../../core/node.js';
 import type { RolloutPool } from '../../core/types.js';
