@@ -25,6 +25,27 @@ const job = (annotations: Annotations = {}): Pod =>
 const bare = ({ metadata, ...rest }: Pod = {}): Pod =>
   pod('a', { metadata: { ownerReferences: [], ...metadata }, ...rest });
 
+const ownedByKind = (kind: string, annotations: Annotations): Pod =>
+  pod('a', { metadata: { annotations, ...ownedBy(kind, 'work') } });
+const likeDaemon = { 'cluster-autoscaler.kubernetes.io/daemonset-pod': 'true' };
+
+const waits = (reason: string) => ({ name: 'main', state: { waiting: { reason } } });
+const runs = { name: 'init', state: { running: {} } };
+const ended = (exitCode: number, finishedAt: string) => ({
+  name: 'init',
+  state: { terminated: { exitCode, finishedAt } },
+});
+/** A bare pod that was created at this time, and has not started its main container. */
+const starting = (time: string, main: object, ...initContainerStatuses: readonly object[]): Pod =>
+  bare({
+    metadata: { creationTimestamp: `2026-12-01T${time}:00Z` },
+    status: { phase: 'Pending', containerStatuses: [main], initContainerStatuses },
+  } as Pod);
+
+const runner = (kind: string, annotations: Annotations = {}): Pod =>
+  pod('a', { metadata: { labels: { role: 'runner' }, annotations, ...ownedBy(kind, 'ci') } });
+const selector = { selector: { matchLabels: { role: 'runner' } } };
+
 describe('how long a node waits', () => {
   const shoot = { scope: 'marked' } as const;
 
@@ -41,7 +62,60 @@ describe('how long a node waits', () => {
     ['a bare pod', bare(), {}, Infinity],
     ['a marked bare pod', bare({ metadata: { annotations: ours } }), {}, Infinity],
     ['a bare pod of unknown phase', bare({ status: { phase: 'Unknown' } }), {}, Infinity],
-    ['a pending bare pod', bare({ status: { phase: 'Pending' } }), {}, undefined],
+    ['a bare pod that pulls its image', starting('13:01', waits('ContainerCreating')), {}, Infinity],
+    ['one that has done so for an hour', starting('13:00', waits('ContainerCreating')), {}, undefined],
+    ['one in a long init container', starting('08:00', waits('PodInitializing'), runs), {}, Infinity],
+    [
+      'one whose init container has just succeeded',
+      starting('08:00', waits('PodInitializing'), ended(0, '2026-12-01T13:50:00Z')),
+      {},
+      Infinity,
+    ],
+    [
+      'one whose init container keeps failing',
+      starting('08:00', waits('PodInitializing'), ended(1, '2026-12-01T13:50:00Z')),
+      {},
+      undefined,
+    ],
+    [
+      'one without an image, beside its sidecar',
+      starting('08:00', waits('ImagePullBackOff'), runs),
+      {},
+      undefined,
+    ],
+    ['a mount pod', bare({ metadata: { annotations: likeDaemon } }), {}, undefined],
+    ['a node-critical bare pod', bare({ spec: { priority: 2_000_001_000 } }), {}, undefined],
+    ['the same by its class', bare({ spec: { priorityClassName: 'system-node-critical' } }), {}, undefined],
+    ['a cluster-critical bare pod', bare({ spec: { priority: 2_000_000_000 } }), {}, Infinity],
+    ['a marked mount pod', bare({ metadata: { annotations: { ...likeDaemon, ...ours } } }), {}, Infinity],
+    ['a marked StatefulSet', ownedByKind('StatefulSet', ours), {}, hour],
+    ['a marked ReplicationController', ownedByKind('ReplicationController', ours), {}, hour],
+    ['a marked RayCluster', ownedByKind('RayCluster', ours), {}, Infinity],
+    ['the same in a Shoot', ownedByKind('RayCluster', ours), shoot, Infinity],
+    ["a RayCluster with Karpenter's mark", ownedByKind('RayCluster', karpenter()), {}, hour],
+    ['a service that asks to complete', service(safeToEvict('on-completion')), {}, Infinity],
+    ['the same with our mark', service({ ...ours, ...safeToEvict('on-completion') }), {}, Infinity],
+    ['both marks in a Shoot', service({ ...ours, ...safeToEvict('on-completion') }), shoot, hour],
+    ['on-completion in a Shoot', job(safeToEvict('on-completion')), shoot, undefined],
+    ['a selected pod', runner('EphemeralRunner'), selector, Infinity],
+    ['a selected service with our mark', runner('ReplicaSet', ours), selector, Infinity],
+    ["a DaemonSet's selected pod", runner('DaemonSet'), selector, Infinity],
+    ['a selected pod in a Shoot', runner('ReplicaSet'), { ...selector, ...shoot }, Infinity],
+    ['a selected pod under a timeout', runner('ReplicaSet'), { ...selector, timeout: hour }, hour],
+    [
+      'a selected pod that no drain evicts',
+      runner('ReplicaSet'),
+      { ...selector, drainPodSelector: 'none' },
+      Infinity,
+    ],
+    ['a freed selected pod', runner('ReplicaSet', safeToEvict('true')), selector, undefined],
+    [
+      'a finished selected pod',
+      { ...runner('Job'), status: { phase: 'Succeeded' } },
+      selector,
+      undefined,
+    ],
+    ['a pod that is not selected', service(), selector, undefined],
     ['a finished bare pod', bare({ status: { phase: 'Succeeded' } }), {}, undefined],
     ['a terminating bare pod', bare({ metadata: { deletionTimestamp: now } }), {}, undefined],
     [
@@ -104,11 +178,70 @@ describe('the drain check says', () => {
       { ...all, policy: { drainPodSelector: 'none' } },
       ['RUNNING_JOB disrupts'],
     ],
+    ['that a marked Ray job delays it', ownedByKind('RayCluster', ours), all, ['DO_NOT_DISTURB delays']],
+    ['that a starting bare pod delays it', starting('13:30', waits('ContainerCreating')), all, ['BARE_POD delays']],
+    [
+      'nothing about a mount pod',
+      bare({
+        metadata: { annotations: likeDaemon },
+        spec: { volumes: [{ name: 'kubelet', hostPath: {} }] },
+      }),
+      all,
+      [],
+    ],
+    [
+      'that a selected service blocks it',
+      runner('ReplicaSet'),
+      { ...all, policy: { podHoldSelector: 'role=runner' } },
+      ['DO_NOT_DISTURB blocks', 'SINGLE_REPLICA disrupts'],
+    ],
+    [
+      "that a DaemonSet's selected pod does too",
+      runner('DaemonSet'),
+      { ...all, policy: { podHoldSelector: 'role=runner' } },
+      ['DO_NOT_DISTURB blocks'],
+    ],
     ['that a Shoot loses a bare pod', bare(), { podHolds: 'marked' }, ['BARE_POD disrupts']],
     ['that a node which a user selects loses it too', bare(), {}, ['BARE_POD disrupts']],
   ])('%s', (_, subject, options, expected) => {
     const objects = { nodes: [node('a')], pods: [subject], budgets: [] };
     const risks = checkDrain(objects, { nodeNames: ['a'], now, ...options });
     expect(risks.map(({ kind, effect }) => `${kind} ${effect}`)).toEqual(expected);
+  });
+});
+
+it('the drain check says which pods it takes to serve their node', () => {
+  const notes: string[] = [];
+  const pods = [bare({ metadata: { annotations: likeDaemon } })];
+  checkDrain(
+    { nodes: [node('a')], pods, budgets: [] },
+    { nodeNames: ['a'], onNote: (note) => notes.push(note) },
+  );
+  expect(notes).toContainEqual(expect.stringMatching(/evicted last: shop\/web-a$/));
+});
+
+describe('the drain check advises', () => {
+  const ray = ownedByKind('RayCluster', {});
+  const leader = pod('a', {
+    metadata: {
+      labels: { 'leaderworkerset.sigs.k8s.io/name': 'model' },
+      ...ownedBy('StatefulSet', 'model'),
+    },
+  });
+
+  it.each<[string, Pod, Partial<DrainCheckOptions>, string]>([
+    ['our mark for a Ray job', ray, { podHolds: 'all' }, 'the annotation'],
+    ['a hold where the mark would expire', leader, { podHolds: 'all' }, 'hold the node'],
+    ['a hold where no node waits', ray, { podHolds: 'none' }, 'hold the node'],
+    [
+      'a hold under a timeout',
+      ray,
+      { podHolds: 'all', policy: { podHoldTimeout: '1h' } },
+      'hold the node',
+    ],
+  ])('%s', (_, subject, options, advice) => {
+    const objects = { nodes: [node('a')], pods: [subject], budgets: [] };
+    const risks = checkDrain(objects, { nodeNames: ['a'], now, ...options });
+    expect(risks.find(({ kind }) => kind === 'RUNNING_JOB')?.help).toContain(advice);
   });
 });

@@ -11,30 +11,6 @@ export const cordon = (unschedulable: boolean) => ({ spec: { unschedulable } });
 const taint = (key: string) => ({ spec: { taints: [{ key, effect: 'NoSchedule' }] } });
 const asControlPlane = { metadata: { labels: controlPlane } };
 
-const markedPod = (mark: string, spec: Pod['spec'] = {}) => {
-  const pod = podOf('ReplicaSet', 'trainer', first);
-  return (pool: Rollout) => {
-    pool.pods = [
-      {
-        ...pod,
-        metadata: { ...pod.metadata, annotations: { [mark]: 'true' } },
-        spec: { ...pod.spec, ...spec },
-      },
-    ];
-  };
-};
-
-const barePod =
-  (annotations: Record<string, string> = {}) =>
-  (pool: Rollout) => {
-    const pod = podOf('ReplicaSet', 'notebook', first);
-    pool.pods = [{ ...pod, metadata: { ...pod.metadata, annotations, ownerReferences: [] } }];
-  };
-
-const podsEnd = (pool: Rollout) => {
-  pool.pods = [];
-};
-
 /** Of two replicas, one is on the first node, and one must stay. */
 export const healthyReplicas = (currentHealthy: number) => (pool: Rollout) => {
   const status = {
@@ -278,90 +254,6 @@ export const starts: readonly Story[] = [
     ],
     says: `control plane node cp ${problem}`,
   })),
-  {
-    title: 'the node of a marked pod goes last, and waits for an hour',
-    steps: [
-      [
-        markedPod('inplace.gardener.cloud/do-not-disturb'),
-        '2 3 → waiting: 1 HELD_BY_POD',
-        { markedPods: '1 2 3 → done' },
-      ],
-      [minutesPass(59), '→ waiting: 1 HELD_BY_POD', { markedPods: '→ done' }],
-      [minutesPass(1), '1 → done', { markedPods: '→ done' }],
-    ],
-  },
-  {
-    title: "so does that of a pod with Karpenter's mark",
-    steps: [
-      [
-        markedPod('karpenter.sh/do-not-disrupt'),
-        '2 3 → waiting: 1 HELD_BY_POD',
-        { markedPods: '1 2 3 → done', foreignMarks: '1 2 3 → done' },
-      ],
-      [minutesPass(60), '1 → done', { markedPods: '→ done', foreignMarks: '→ done' }],
-    ],
-  },
-  {
-    title: "with podHoldTimeout, a job with Karpenter's mark may finish first",
-    policy: { podHoldTimeout: '3h' },
-    steps: [
-      [
-        markedPod('karpenter.sh/do-not-disrupt', { restartPolicy: 'Never' }),
-        '2 3 → waiting: 1 HELD_BY_POD',
-        { markedPods: '1 2 3 → done' },
-      ],
-      [minutesPass(179), '→ waiting: 1 HELD_BY_POD', { markedPods: '→ done' }],
-      [podsEnd, '1 → done', { markedPods: '→ done' }],
-    ],
-  },
-  {
-    title: 'a marked job is waited for until it ends, and is reported after six hours',
-    steps: [
-      [
-        markedPod('inplace.gardener.cloud/do-not-disturb', { restartPolicy: 'Never' }),
-        '2 3 → waiting: 1 HELD_BY_POD',
-        { markedPods: '1 2 3 → done' },
-      ],
-      [minutesPass(359), '→ waiting: 1 HELD_BY_POD', { markedPods: '→ done' }],
-      [minutesPass(1), '→ stopped by HELD_BY_POD', { markedPods: '→ done' }],
-      [minutesPass(6000), '→ stopped by HELD_BY_POD', { markedPods: '→ done' }],
-      [podsEnd, '1 → done', { markedPods: '→ done' }],
-    ],
-  },
-  {
-    title: 'so is a pod without a controller',
-    steps: [
-      [
-        barePod(),
-        '2 3 → waiting: 1 HELD_BY_POD',
-        { markedPods: '1 2 3 → done', foreignMarks: '1 2 3 → done' },
-      ],
-      [
-        minutesPass(360),
-        '→ stopped by HELD_BY_POD',
-        { markedPods: '→ done', foreignMarks: '→ done' },
-      ],
-      [podsEnd, '1 → done', { markedPods: '→ done', foreignMarks: '→ done' }],
-    ],
-  },
-  {
-    title: 'podHoldTimeout limits the wait for a pod without a controller',
-    policy: { podHoldTimeout: '2h' },
-    steps: [
-      [
-        barePod(),
-        '2 3 → waiting: 1 HELD_BY_POD',
-        { markedPods: '1 2 3 → done', foreignMarks: '1 2 3 → done' },
-      ],
-      [minutesPass(120), '1 → done', { markedPods: '→ done', foreignMarks: '→ done' }],
-    ],
-  },
-  {
-    title: 'no node waits for a pod that is safe to evict',
-    steps: [
-      [barePod({ 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' }), '1 2 3 → done'],
-    ],
-  },
   {
     title: "a node waits while the caller's gate refuses it",
     notFor: 'gates',

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { controlPlanes } from './control-plane.js';
+import { heldNodes } from './held-nodes.js';
 import { type Kind, kinds } from './kinds.js';
 import { addNewGates, newGates } from './new-gates.js';
 import { starts } from './starts.js';
@@ -11,7 +12,7 @@ import { problems } from './problems.js';
 
 addNewGates();
 
-const stories = [...starts, ...controlPlanes, ...problems, ...stuck, ...newGates];
+const stories = [...starts, ...heldNodes, ...controlPlanes, ...problems, ...stuck, ...newGates];
 const everyKind = Object.keys(kinds) as Kind[];
 
 describe.each(stories)('$title', (story) => {
