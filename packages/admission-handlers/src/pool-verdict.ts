@@ -83,6 +83,7 @@ function reviewWithPolicy(
   const warnings = [
     ...keyWarnings.map(({ detail, help }) => `${detail}; ${help}`),
     ...selectorWarnings(policy.value.drainPodSelector),
+    ...holdSelectorWarnings(policy.value.podHoldSelector),
   ];
   const { errors, versionErrors, refusals } = review;
   return {
@@ -110,6 +111,11 @@ const selectorWarnings = (selector = 'none'): readonly string[] =>
     ? [
         `drainPodSelector drains only pods that have a label named ${selector}; to drain no pod, write none`,
       ]
+    : [];
+
+const holdSelectorWarnings = (selector = ''): readonly string[] =>
+  singleWord.test(selector)
+    ? [`podHoldSelector protects only pods that have a label named ${selector}; write key=value`]
     : [];
 
 /** After an error of these rules, `reviewInPlacePool` checks no others. */

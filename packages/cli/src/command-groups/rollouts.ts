@@ -171,7 +171,7 @@ export const steeringCommands: CommandGroup = {
       positionals: 'NODE…',
       summary: 'start the update of nodes in a manual pool',
       about: [
-        'In a manual pool, a node that needs an update waits until you select it. Without Gardener, selected nodes take turns, by default one at a time. In a Shoot, they are all drained and updated at the same time; to update a few at a time, use roll. Nodes that are already selected stay unchanged.',
+        'In a manual pool, a node that needs an update waits until you select it. Without Gardener, selected nodes take turns, by default one at a time, and wait for protected pods. In a Shoot, they are all drained and updated at the same time; to update a few at a time, use roll. Nodes that are already selected stay unchanged.',
         'Windows and canaries do not apply to a node that you select. If roll is running, it skips the checks before that node, and calls the hooks before it although the drain has begun. The checks after the node still run.',
       ],
       flags: [...clusterFlags, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],

@@ -32,6 +32,8 @@ it.each<[Partial<InPlacePoolSpec>, number, string]>([
     'spec.policy.drainPodSelector: must be a label selector',
   ],
   [{ policy: { drainPodSelector: 'etcd' } }, 0, 'only pods that have a label named etcd'],
+  [{ policy: { podHoldSelector: 'app: ci' } }, 1, 'spec.policy.podHoldSelector: must be a label'],
+  [{ policy: { podHoldSelector: 'runner' } }, 0, 'only pods that have a label named runner'],
   [{ reboot: 'Never' }, 1, 'spec.apply: '],
   [{ reboot: true as never }, 1, 'write Always, IfRequired or Never'],
   [{ kubernetesVersion: 1.34 as never }, 1, 'write all three numbers'],

@@ -106,8 +106,7 @@ export function checkDrain(
   const podsOn = readOnce(objects, indexPods, cluster.pods);
   const drains = listLeavingPodsByNode(nodeNames, podsOn, policy?.drainPodSelector);
 
-  const servingPods = [...drains.values()].flatMap((pods) => pods.filter(servesItsNode));
-  if (servingPods.length > 0) onNote?.(describeServingPods(servingPods));
+  for (const note of listHoldNotes(cluster.pods, drains, facts, policy)) onNote?.(note);
 
   const isAwaited = (pod: Pod): boolean => {
     const hold = facts.holdOf(pod);
@@ -130,9 +129,23 @@ export function checkDrain(
   ];
 }
 
-function describeServingPods(pods: readonly Pod[]): string {
-  const names = listed(pods.map(podName), 3);
-  return `pods without a controller that are node-critical or annotated with daemonset-pod are taken to serve their node, and are evicted last: ${names}`;
+/** Says which pods the nodes do not wait for, where a user may expect otherwise. */
+function* listHoldNotes(
+  pods: readonly Pod[],
+  drains: ReadonlyMap<string, readonly Pod[]>,
+  facts: DrainFacts,
+  { podHoldSelector }: PoolPolicy = {},
+): Iterable<string> {
+  const servingPods = [...drains.values()].flatMap((leaving) => leaving.filter(servesItsNode));
+  if (servingPods.length > 0) {
+    const names = listed(servingPods.map(podName), 3);
+    yield `pods without a controller that are node-critical or annotated with daemonset-pod are taken to serve their node, and are evicted last: ${names}`;
+  }
+
+  const isSelected = (pod: Pod): boolean => facts.holdOf(pod)?.cause === 'selector';
+  if (podHoldSelector !== undefined && !pods.some(isSelected)) {
+    yield `podHoldSelector (${podHoldSelector}) protects no pod now`;
+  }
 }
 
 /** Reports the pods that stay on their node, and that `podHoldSelector` makes it wait for. */

@@ -39,8 +39,16 @@ export async function readUntilOneCanStart(
     const podsOn = indexPods(lists.pods);
     const canStart = ({ name }: PoolNode): boolean =>
       !podsOn(name).some((pod) => delaysDrain(pod, budgetsOf));
+
+    // The policy is not known here. If the subject waits all the same, `podHoldSelector` is why,
+    // and any other node may be waiting too.
+    if (canStart(subject) && hasTurn(pool, subject)) return lists.readNodes(nodeNames(waiting));
     if (comparable.slice(0, count).some(canStart)) return;
   }
+}
+
+function hasTurn({ progress }: PoolOutline, subject: PoolNode): boolean {
+  return progress.some(({ closed = [] }) => closed.some(({ name }) => name === subject.name));
 }
 
 function isWaiting({ phase }: PoolNode): boolean {
@@ -57,7 +65,7 @@ function isPeer({ zone, phase, away, node }: PoolNode, subject: PoolNode, now: s
 }
 
 function delaysDrain(pod: Pod, budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[]): boolean {
-  // These rules find every pod that any pool may wait for.
+  // These rules find every pod that any pool may wait for, unless its policy selects more.
   const hold = readPodHold(pod, { scope: 'all', timeout: undefined, time: undefined });
   if (hold !== undefined) return true;
   return evictionBlocker(pod, budgetsOf(pod)) !== undefined;

@@ -245,3 +245,20 @@ describe('the drain check advises', () => {
     expect(risks.find(({ kind }) => kind === 'RUNNING_JOB')?.help).toContain(advice);
   });
 });
+
+it.each([
+  ['role=runer', true],
+  ['role=runner', false],
+])('the drain check says whether the podHoldSelector %s protects no pod', (selected, isNoted) => {
+  const notes: string[] = [];
+  checkDrain(
+    { nodes: [node('a')], pods: [runner('Job')], budgets: [] },
+    {
+      nodeNames: ['a'],
+      podHolds: 'all',
+      policy: { podHoldSelector: selected },
+      onNote: (note) => notes.push(note),
+    },
+  );
+  expect(notes.some((note) => note.includes('protects no pod'))).toBe(isNoted);
+});
