@@ -1,6 +1,6 @@
 // Which pods leave a node last, and which other pods they wait for. Critical pods follow the
-// ordinary ones, as in the kubelet's graceful shutdown: other pods may need their storage or network
-// to stop cleanly. The pods that only serve the node follow all others.
+// ordinary ones, as in the kubelet's graceful shutdown: other pods may need their storage or
+// network to stop cleanly. The pods that only serve the node follow all others.
 import type { Pod } from '@gardener-inplace/api';
 import { minute, parseTime } from '../objects/time.js';
 import { isDeletedWithoutGrace } from './grace.js';

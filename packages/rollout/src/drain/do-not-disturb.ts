@@ -11,7 +11,7 @@ const doNotDisturbAnnotation = 'inplace.gardener.cloud/do-not-disturb';
 
 /**
  * Pod annotation, set by you. `true`, or a duration from the pod's start, works like
- * `do-not-disturb`, but the hour applies to every pod with a controller and `restartPolicy: Always`.
+ * `do-not-disturb`, but the hour applies to any pod with a controller and `restartPolicy: Always`.
  * In a Shoot's automatic pool, it counts only with a `podHoldTimeout`.
  */
 const karpenterAnnotation = 'karpenter.sh/do-not-disrupt';

@@ -30,7 +30,7 @@ interface JobPod {
 /** What the drains do to pods. */
 interface JobFacts {
   readonly isInterrupted: (pod: Pod) => boolean;
-  /** Whether our do-not-disturb annotation would make the pod's node wait until the pod has ended. */
+  /** Whether our do-not-disturb annotation would make the pod's node wait for its end. */
   readonly wouldMarkHelp: (pod: Pod) => boolean;
   /** RFC 3339. Without it, the age of the jobs is unknown. */
   readonly now: string | undefined;

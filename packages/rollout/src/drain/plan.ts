@@ -62,10 +62,11 @@ function observeDrain(
 
 /** Whether other pods, or the volumes that they have left, may still need the critical pods. */
 function mustCriticalPodsWait(
-  { pods, volumes = [], now, time }: DrainStepInput,
+  { pods, skippedPods = new Map(), volumes = [], now, time }: DrainStepInput,
   { podsNotWaitedFor, isStalled }: DrainExceptions,
 ): boolean {
   if (volumes.length > 0 && !isStalled) return true;
+  if ([...skippedPods.keys()].some((pod) => !isCritical(pod))) return true;
   // This looks at all pods of the node, because a finished one may still be unmounting its volumes.
   return pods.some(
     (pod) => !podsNotWaitedFor.includes(pod) && goesBeforeCritical(pod, now, time?.since),

@@ -29,7 +29,7 @@ export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): reado
     .sort(byPriorityThenName);
 }
 
-/** Returns the pods of a node that its drain moves under a `drainPodSelector`, or all without one. */
+/** Returns a node's pods that its drain moves under a `drainPodSelector`, or all without one. */
 export function selectedPods(pods: readonly Pod[], text: string | undefined): readonly Pod[] {
   if (text === undefined) return pods;
   if (text === 'none') return [];

@@ -284,7 +284,7 @@ function describeWait({ pod, cause, why, isJob }: PodHold): PodRisk {
   };
 }
 
-/** Reports what becomes of a pod that has a do-not-disturb annotation, or that the policy selects. */
+/** Reports a pod that has a do-not-disturb annotation, or that the policy selects. */
 export function checkDoNotDisturb(pod: Pod, { now, holdOf }: DrainFacts): PodRisk | undefined {
   const hold = holdOf(pod);
   if (hold !== undefined && isAwaitedToItsEnd(hold)) return describeWait(hold);

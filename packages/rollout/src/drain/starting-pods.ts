@@ -7,9 +7,6 @@ import { minute, parseTime } from '../objects/time.js';
 /** How long the kubelet may take to start the next container of a pod. */
 const containerStartMilliseconds = 60 * minute;
 
-/** With any other reason, the kubelet has failed to start a container. */
-const ordinaryWaits = new Set(['ContainerCreating', 'PodInitializing']);
-
 /**
  * Returns when a pending pod counts as stuck, in milliseconds. `Infinity` if the pod has started,
  * or an init container is at work.
@@ -22,15 +19,15 @@ export function startDeadlineOf(pod: Pod): number {
 
   // A sidecar is an init container too, and runs on while a later container fails to start.
   const isAtWork = initContainers.some(({ state }) => state?.running !== undefined);
-  if (isAtWork && ![...initContainers, ...containers].some(hasFailedToStart)) return Infinity;
+  if (isAtWork && ![...initContainers, ...containers].some(isHeldUp)) return Infinity;
 
   const lastStepAt = Math.max(scheduledAt(pod) ?? Infinity, ...initContainers.map(completionTime));
   return lastStepAt + containerStartMilliseconds;
 }
 
-function hasFailedToStart({ state }: ContainerStatus): boolean {
-  const reason = state?.waiting?.reason;
-  return reason !== undefined && !ordinaryWaits.has(reason);
+/** Whether the container waits for something other than an init container. */
+function isHeldUp({ state }: ContainerStatus): boolean {
+  return (state?.waiting?.reason ?? 'PodInitializing') !== 'PodInitializing';
 }
 
 /** Returns 0 unless the container has succeeded. */

@@ -42,6 +42,7 @@ const podsOn =
 
 const allNodes = [first, second, third];
 const ourMark = { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } };
+const yesterday = '2026-11-29T12:00:00Z';
 const runner = { labels: { role: 'runner' } };
 
 /** The first node waits for ten hours, until its pod ends. */
@@ -183,21 +184,32 @@ export const heldNodes: readonly Story[] = [
     ],
   },
   {
-    title: 'old jobs on every node are reported at once',
+    title: 'old notebooks on every node are reported at once',
     steps: [
       [
-        podsOn(allNodes, 'Job', { ...ourMark, creationTimestamp: '2026-11-29T12:00:00Z' }),
+        podsOn(allNodes, 'none', { ownerReferences: [], creationTimestamp: yesterday }),
         '→ stopped by HELD_BY_POD',
-        { markedPods: '1 2 3 → done' },
+        { markedPods: '1 2 3 → done', foreignMarks: '1 2 3 → done' },
       ],
-      [podsEnd, '1 2 3 → done', { markedPods: '→ done' }],
+      [podsEnd, '1 2 3 → done', { markedPods: '→ done', foreignMarks: '→ done' }],
     ],
   },
   {
     title: 'young ones are not',
     steps: [
       [
-        podsOn(allNodes, 'Job', { ...ourMark, creationTimestamp: '2026-11-30T11:00:00Z' }),
+        podsOn(allNodes, 'none', { ownerReferences: [], creationTimestamp: '2026-11-30T11:00:00Z' }),
+        '→ waiting: 1 HELD_BY_POD',
+        { markedPods: '1 2 3 → done', foreignMarks: '1 2 3 → done' },
+      ],
+      [podsEnd, '1 2 3 → done', { markedPods: '→ done', foreignMarks: '→ done' }],
+    ],
+  },
+  {
+    title: 'nor are old runners, which may have marked themselves just now',
+    steps: [
+      [
+        podsOn(allNodes, 'Runner', { ...ourMark, creationTimestamp: yesterday }),
         '→ waiting: 1 HELD_BY_POD',
         { markedPods: '1 2 3 → done' },
       ],

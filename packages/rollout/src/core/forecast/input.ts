@@ -15,8 +15,8 @@ import { minReadyWait } from '../gates/min-ready.js';
 import { collectRolloutFacts } from '../gates/plan-starts.js';
 import { hasManualSelection, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
-import { listDrainHolds } from '../steps/drain-holds.js';
-import type { UpdateContext } from '../steps/driver.js';
+import { listSkippedHolds } from '../steps/drain.js';
+import { isDrainLeftToMachineController, type UpdateContext } from '../steps/driver.js';
 import { hasOutdatedClaim } from '../steps/update.js';
 import type { RolloutContext, RolloutFacts, StartLimits } from '../types.js';
 import { recoveredBudget } from './assumptions.js';
@@ -204,11 +204,7 @@ function describeRunningUpdate(rollout: UpdateContext, member: RolloutNode): For
   if (phase === 'Draining') {
     // The drain is canceled if the pool has returned to the node's version.
     const isCanceled = member.isUpdated && marks.claim?.target !== member.target;
-    if (isCanceled) return { stage: 'over' };
-
-    const givesBack = (rollout.policy.onDrainTimeout ?? 'give-back') === 'give-back';
-    const obstacle = givesBack ? findEndlessWait(listDrainHolds(rollout, member)) : undefined;
-    return obstacle === undefined ? { stage: 'draining', since } : { state: 'waiting', obstacle };
+    return isCanceled ? { stage: 'over' } : describeRunningDrain(rollout, member, since);
   }
 
   const hasSucceeded = phase === 'Succeeded';
@@ -228,6 +224,21 @@ function describeRunningUpdate(rollout: UpdateContext, member: RolloutNode): For
     stage: hasSucceeded ? 'over' : undefined,
     nextUpdate: hasOutdatedClaim(member) ? { obstacle } : undefined,
   };
+}
+
+/** A drain that skips a pod without a limit is expected to time out. */
+function describeRunningDrain(
+  rollout: UpdateContext,
+  member: RolloutNode,
+  since: string | undefined,
+): ForecastFacts {
+  const draining = { stage: 'draining', since } as const;
+  const { onDrainTimeout } = rollout.policy;
+  if (onDrainTimeout === 'force' || isDrainLeftToMachineController(rollout, member)) return draining;
+
+  const obstacle = findEndlessWait(listSkippedHolds(rollout, member));
+  if (obstacle === undefined) return draining;
+  return onDrainTimeout === 'wait' ? { ...draining, obstacle } : { state: 'waiting', obstacle };
 }
 
 /** Returns why a waiting node never starts, or undefined if it will. */

@@ -17,8 +17,15 @@ export function decideManualStarts(pool: SimulatedPool): readonly string[] {
   const reservations = pool.budgets.reservedBy(pool.updateEnds.keys());
   const names = [...reservations.admit(compatible)].map(nameOf);
 
+  // A node that is closed to new pods has its slot already.
+  const closed = new Set(pool.input.progress?.closed?.map(({ name }) => name));
+  const withTurn = [...pool.selectedByUser].filter(({ name }) => closed.has(name));
   const limit = pool.input.manualLimit ?? pool.context.policy.manualMaximumParallel ?? Infinity;
-  return names.slice(0, Math.max(0, limit - countTakenSlots(pool)));
+  const room = Math.max(0, limit - countTakenSlots(pool) - withTurn.length);
+  return [
+    ...names.filter((name) => closed.has(name)),
+    ...names.filter((name) => !closed.has(name)).slice(0, room),
+  ];
 }
 
 /** Lists the selected nodes that pass their own gates, with at most one control plane node. */

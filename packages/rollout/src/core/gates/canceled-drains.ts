@@ -170,7 +170,7 @@ export function describeCanceledDrain(
   reason: string,
   stuck: StuckPod | undefined,
 ): { readonly message: string; readonly obstacle: Obstacle | undefined } {
-  // The node waits for a skipped pod like any other node, and needs no backoff.
+  // The node waits for a skipped pod like any other node, so that pod is no obstacle.
   if (stuck === undefined || stuck.isSkipped) return { message: reason, obstacle: undefined };
 
   const obstacle = identifyObstacle(rollout, member, stuck.pod, stuck.eviction);

@@ -26,11 +26,13 @@ type FirstJobs = Pick<RolloutProgress, 'firstJobs' | 'jobWaits'>;
  */
 export function followFirstJobs(
   context: StartContext,
-  { firstJobs, jobWaits }: RolloutProgress,
+  progress: RolloutProgress,
   line: readonly RolloutNode[],
   hasRoom: boolean,
 ): FirstJobs {
   if (!context.rules.podHoldTimeout) return { firstJobs: undefined, jobWaits: undefined };
+
+  const { firstJobs, jobWaits } = dropEndedJobs(context, progress);
 
   // The nodes that come after a pause like this have first jobs of their own.
   if (line.length === 0 && !hasRunningUpdate(context)) return { firstJobs: undefined, jobWaits };
@@ -40,20 +42,34 @@ export function followFirstJobs(
   return beginWait(context, parseJobKeys(firstJobs), jobWaits ?? [], line);
 }
 
+/** Forgets the pods that no longer hold a node. The next build of a runner is a later job. */
+function dropEndedJobs(context: StartContext, { firstJobs, jobWaits }: FirstJobs): FirstJobs {
+  // No job ends in a forecast.
+  const { realPool } = context;
+  if (realPool === undefined || (!firstJobs && !jobWaits)) return { firstJobs, jobWaits };
+
+  const jobs = new Set(listJobKeys(context, realPool.members));
+  const keepRunning = (stored: string): string =>
+    formatJobKeys(parseJobKeys(stored).filter((key) => jobs.has(key)));
+  const waits = (jobWaits ?? [])
+    .map(({ since, pods }) => ({ since, pods: keepRunning(pods) }))
+    .filter(({ pods }) => pods !== '');
+
+  return {
+    firstJobs: firstJobs && keepRunning(firstJobs),
+    jobWaits: waits.length === 0 ? undefined : waits,
+  };
+}
+
 /** Notes the jobs of all nodes. One whose timeout has begun for an earlier target keeps it. */
-function noteFirstJobs(context: StartContext, earlier: readonly JobWait[]): FirstJobs {
+function noteFirstJobs(context: StartContext, waits: readonly JobWait[]): FirstJobs {
   const nodes = context.realPool?.members ?? context.listSimulatedNodes?.() ?? context.nodes;
   const line = nodes.filter((member) => isInLine(context, member));
   const jobs = new Set(listJobKeys(context, [...line, ...nodes]));
 
-  const kept = earlier
-    .map(({ since, pods }) => ({ since, keys: parseJobKeys(pods).filter((key) => jobs.has(key)) }))
-    .filter(({ keys }) => keys.length > 0);
-  const keptKeys = new Set(kept.flatMap(({ keys }) => keys));
-  const newKeys = [...jobs].filter((key) => !keptKeys.has(key));
-
-  const waits = kept.map(({ since, keys }) => ({ since, pods: formatJobKeys(keys) }));
-  return beginWait(context, newKeys.slice(0, maximumJobs - keptKeys.size), waits, line);
+  const waiting = new Set(waits.flatMap(({ pods }) => parseJobKeys(pods)));
+  const newJobs = [...jobs].filter((key) => !waiting.has(key));
+  return beginWait(context, newJobs.slice(0, maximumJobs - waiting.size), waits, line);
 }
 
 /** Begins the timeout of those first jobs whose nodes are in line. */

@@ -44,7 +44,7 @@ export function readHolds(context: HoldContext, nodeName: string): readonly PodH
   return holds;
 }
 
-/** Lists the holds of a node's pods. That of a first job expires with the timeout that it shares. */
+/** Lists the holds of a node's pods. That of a first job expires with the shared timeout. */
 export function listRunningHolds(context: HoldContext, nodeName: string): readonly PodHold[] {
   const holds = readHolds(context, nodeName);
   const jobWaits = context.progress?.jobWaits;

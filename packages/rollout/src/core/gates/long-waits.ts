@@ -200,15 +200,18 @@ export function findOverdueHold(
   return mayNodesStart ? findStandstill(context, progress) : undefined;
 }
 
-/** Several nodes are left, and each waits for an old pod. Nothing suggests that hours would help. */
+/**
+ * Several nodes are left, and each waits for an old pod without a controller, such as a notebook.
+ * The age of a marked pod says nothing, because it may have marked itself for one short build.
+ */
 function findStandstill(context: StartContext, progress: RolloutProgress): OverdueHold | undefined {
   const line = context.nodes.filter((member) => isInLine(context, member));
   if (line.length < 2 || hasRunningUpdate(context)) return undefined;
 
   const findOldHold = ({ node }: RolloutNode): PodHold | undefined =>
-    listHolds(context, node).find(
-      (hold) => isAwaitedToItsEnd(hold) && hasOutlivedTurn(context, progress, hold),
-    );
+    listHolds(context, node)
+      .filter((hold) => hold.cause === 'no-controller' && isAwaitedToItsEnd(hold))
+      .find((hold) => hasOutlivedTurn(context, progress, hold));
   if (!line.every(findOldHold)) return undefined;
 
   const first = line[0]!;

@@ -18,7 +18,7 @@ import { createWorkloadTrialTest } from '../proof/workload-trial.js';
 import type { StartContext } from '../types.js';
 import { maximumParallelFixes, takesFix } from './fixes.js';
 import { countAllowedStarts } from './policy.js';
-import { applyGate, eligibleNodes, type Queue } from './queue.js';
+import { applyGate, eligibleNodes, type NodeGate, type Queue } from './queue.js';
 import { blockerFor, hasSomethingToFix } from './table.js';
 
 /**
@@ -162,14 +162,10 @@ export function preferTrialNodes(queue: Queue, observation: Observation): Partia
   return { room: 1, trialNodes: new Set(preferred.map(({ node }) => node)) };
 }
 
-/** Applies the gates of table.ts that remain even for a node that a user has selected. */
-export function allowUserSelection(queue: Queue, observation: Observation): Partial<Queue> {
-  const blockerForFixes = blockerFor('byUserFix', observation);
-  const blockerForOthers = blockerFor('byUser', observation);
-  const gate = (node: Node) => {
-    const member = observation.context.nodeNamed(nameOf(node))!;
-    return takesFix(observation, member) ? blockerForFixes : blockerForOthers;
-  };
+/** Counts how many of the nodes that users have selected may start. */
+export function countRoomForUsers(queue: Queue, observation: Observation): Partial<Queue> {
+  const gate = createUserSelectionGate(observation);
+  if (queue.nodes.every(({ node }) => gate(node) !== undefined)) return { room: 0 };
 
   // This limits only fixes, although it caps the whole queue: it is finite only while the version
   // is stopped, and then the gate refuses every other node.
@@ -178,8 +174,19 @@ export function allowUserSelection(queue: Queue, observation: Observation): Part
   // After a fault, the next node is updated alone, whoever has selected it.
   const roomAfterFault = needsNextCanary(observation) ? 1 - queue.pickedEarlier.length : Infinity;
 
-  return {
-    ...applyGate(queue, gate),
-    room: Math.min(queue.room, roomForFixes, roomAfterFault),
+  return { room: Math.min(queue.room, roomForFixes, roomAfterFault) };
+}
+
+/** Applies the gates of table.ts that remain even for a node that a user has selected. */
+export function allowUserSelection(queue: Queue, observation: Observation): Partial<Queue> {
+  return applyGate(queue, createUserSelectionGate(observation));
+}
+
+function createUserSelectionGate(observation: Observation): NodeGate {
+  const blockerForFixes = blockerFor('byUserFix', observation);
+  const blockerForOthers = blockerFor('byUser', observation);
+  return (node) => {
+    const member = observation.context.nodeNamed(nameOf(node))!;
+    return takesFix(observation, member) ? blockerForFixes : blockerForOthers;
   };
 }

@@ -42,6 +42,7 @@ import {
   allowWorkloadTrial,
   awaitBetterCanary,
   countRoom,
+  countRoomForUsers,
   preferTrialNodes,
 } from './stages-room.js';
 import { stageFirst } from './staging.js';
@@ -109,14 +110,15 @@ export const stages: readonly Stage[] = [
  */
 export const stagesForUserSelection: readonly Stage[] = [
   applyUserRequests,
-  allowUserSelection,
   leaveUnselectedNodes,
+  countRoomForUsers,
   restoreTurns,
   shareJobTimeout,
   skipLongWaits,
   yieldToOtherPools,
   applyNeighbourRules,
   awaitServices,
+  allowUserSelection, // Comes late, so that a passing problem does not restart the waits for pods.
   restartLostNodes,
   pickNodes,
   awaitStaging,

@@ -134,7 +134,8 @@ export interface RolloutProgress {
   /**
    * The jobs that share a `podHoldTimeout`, oldest wait first. It outlasts a new target.
    *
-   * Written by `gates/first-jobs.ts`. The pods that are gone are removed when `firstJobs` is set.
+   * Written by `gates/first-jobs.ts`. A pod is removed when it no longer holds its
+   * node.
    */
   readonly jobWaits?: readonly JobWait[] | undefined;
   /**

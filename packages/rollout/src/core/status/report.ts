@@ -14,7 +14,7 @@ import { countWhere, nameOf, podName, zoneOf } from '../../objects/helpers.js';
 import { listHoldsInRollout } from '../gates/holding-pods.js';
 import type { RolloutNode } from '../node.js';
 import type { Starts } from '../outcome.js';
-import { listDrainHolds } from '../steps/drain-holds.js';
+import { listSkippedHolds } from '../steps/drain.js';
 import type { Budget, RolloutContext } from '../types.js';
 import { type BlockerEvidence, type BlockerSubject, describePodErrors } from './evidence.js';
 import { type NodeVersions, readNodeVersions } from './versions.js';
@@ -153,7 +153,7 @@ export function listDrainNotes(
   const { claim } = member.marks;
   if (isUpdated && claim === undefined) return [];
 
-  const listHolds = claim === undefined ? listHoldsInRollout : listDrainHolds;
+  const listHolds = claim === undefined ? listHoldsInRollout : listSkippedHolds;
   const holds = isDrainedByManager ? [] : listHolds(rollout, member);
   const holdOf = (pod: Pod) => holds.find((hold) => hold.pod === pod);
   const pods = selectedPods(podsOn(name), policy.drainPodSelector);

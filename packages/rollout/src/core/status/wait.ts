@@ -6,11 +6,11 @@ import { holdBlocker } from '../../node/hold.js';
 import { loadBalancerDelayEnd } from '../../node/load-balancers.js';
 import { type Blocker, hasTrait } from '../../objects/blocker.js';
 import { patience } from '../gates/long-waits.js';
-import { hasManualSelection, type RolloutNode } from '../node.js';
+import { hasManualSelection } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { Starts } from '../outcome.js';
 import { wasSoakRestarted } from '../proof/state.js';
-import { listDrainHolds } from '../steps/drain-holds.js';
+import { listSkippedHolds } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 import type { StatusLine } from './lines.js';
 import { awaitsTarget } from './reasons.js';
@@ -96,9 +96,9 @@ export function classifyWait(
     return classifyWaitForStart(rollout, input, openLines, healthBlocker);
   }
 
-  // A drain may begin with a wait for load balancers. If that wait reset the stall clock, as
+  // A drain may wait for load balancers or for a pod. If that wait reset the stall clock, as
   // `updating` does, a drain that is canceled and tried again for ever would never count as stuck.
-  const areAllDelayed = linesWithSlot.every((line) => isLeavingLoadBalancers(rollout, line));
+  const areAllDelayed = linesWithSlot.every((line) => isDrainDelayed(rollout, line));
   return { is: areAllDelayed ? 'planned' : 'updating' };
 }
 
@@ -115,21 +115,20 @@ function shouldMakeProgress(
   return !isPlannedBlocker(line.reason(), input);
 }
 
-/**
- * A drain waits as planned only for load balancers, for a pod that it skips, or if a pause keeps
- * its next target back.
- */
+/** A drain waits as planned only if it is delayed, or if a pause keeps its next target back. */
 function mayDrainWaitAsPlanned(rollout: RolloutContext, line: StatusLine): boolean {
-  const { member } = line;
-  if (member === undefined) return true;
-  return (
-    isLeavingLoadBalancers(rollout, line) || awaitsTarget(member) || awaitsPod(rollout, member)
-  );
+  if (line.member === undefined) return true;
+  return isDrainDelayed(rollout, line) || awaitsTarget(line.member);
 }
 
+const isDrainDelayed = (rollout: RolloutContext, line: StatusLine): boolean =>
+  isLeavingLoadBalancers(rollout, line) || awaitsPod(rollout, line);
+
 /** A wait without a limit needs a user after some hours, as it does before a drain. */
-function awaitsPod(rollout: RolloutContext, member: RolloutNode): boolean {
-  const holds = listDrainHolds(rollout, member);
+function awaitsPod(rollout: RolloutContext, { phase, member }: StatusLine): boolean {
+  if (phase !== 'Draining' || member === undefined) return false;
+
+  const holds = listSkippedHolds(rollout, member);
   const waited = Date.parse(rollout.now) - Date.parse(drainStartOf(member) ?? '');
   return holds.length > 0 && (waited < patience || !holds.some(isUnlimited));
 }

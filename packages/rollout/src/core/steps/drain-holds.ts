@@ -1,7 +1,7 @@
 // Finds the pods that a drain skips, because their node has not waited them out. Such a pod was
-// bound just before the cordon (kubernetes-sigs/karpenter#1167), tolerates the cordon, or has marked
-// itself since. The node is not given back at once: among CI runners that mark themselves for each
-// build, it would hardly ever be drained.
+// bound just before the cordon (kubernetes-sigs/karpenter#1167), tolerates the cordon, or has
+// marked itself since. The node is not given back at once: among CI runners that mark themselves
+// for each build, it would hardly ever be drained.
 import type { PodHold } from '../../drain/pod-holds.js';
 import {
   endOfContinuedHold,

@@ -7,6 +7,9 @@ import { first, type Rollout, second } from '../../stories/world.js';
 import { pod } from '../../support/pool-builder.js';
 import { job, marked } from '../jobs.js';
 
+const idleRunner: Pod = { ...job(2), metadata: { ...job(2).metadata, annotations: {} } };
+const blocker = pod('blocker', second, { metadata: marked, spec: { restartPolicy: 'Never' } });
+
 /** Two nodes with these pods, whose jobs may take three hours. */
 function poolWith(kind: Kind, pods: readonly Pod[]): Rollout {
   const pool = kinds[kind]({ podHoldTimeout: '3h' }, 2);
@@ -32,13 +35,23 @@ describe.each(['Machines', 'conductor', 'planNodes', 'InPlacePool', 'manual InPl
 
     it.each<[string, readonly Pod[]]>([
       ['starts later', []],
-      ['marks itself later', [{ ...job(2), metadata: { ...job(2).metadata, annotations: {} } }]],
+      ['marks itself later', [idleRunner]],
     ])("a job that %s counts from its node's closing", (_, earlier) => {
-      const blocker = pod('blocker', second, { metadata: marked, spec: { restartPolicy: 'Never' } });
       const pool = poolWith(kind, [job(1), blocker, ...earlier]);
       pool.after(0);
       pool.pods = [job(1), blocker, job(2)];
       pool.after(60);
+      updateFirstNode(pool);
+      expect(pool.stateAfter(179)).toBe('closed 2');
+      expect(pool.stateAfter(1)).toBe('away 2');
+    });
+
+    it("so does a runner's next build", () => {
+      const pool = poolWith(kind, [job(1), blocker, job(2)]);
+      pool.after(0);
+      pool.pods = [job(1), blocker, idleRunner];
+      pool.after(5);
+      pool.pods = [job(1), blocker, job(2)];
       updateFirstNode(pool);
       expect(pool.stateAfter(179)).toBe('closed 2');
       expect(pool.stateAfter(1)).toBe('away 2');
@@ -89,6 +102,19 @@ it('a node that no user has selected is not closed, and its job gets its time af
   expect(pool.change(second, select).stateAfter(0)).toBe('closed 2');
   expect(pool.stateAfter(179)).toBe('closed 2');
   expect(pool.stateAfter(1)).toBe('away 2');
+});
+
+it('the forecast keeps a selected node behind one that is closed for its job', () => {
+  const select = { metadata: { labels: { [marks.selected]: 'true' } } };
+  const pool = poolWith('manual InPlacePool', [job(1)]);
+  pool.isAttended = false;
+  pool.after(0);
+  pool.change(first, select).after(0);
+  expect(pool.change(second, select).stateAfter(60)).toBe('closed 1');
+  expect(pool.forecast().waves).toEqual([
+    { afterMinutes: 120, nodes: [first] },
+    { afterMinutes: 130, nodes: [second] },
+  ]);
 });
 
 it('the record stays small beside 6,000 jobs, and the pool finishes', () => {

@@ -110,6 +110,15 @@ describe.each(drainingKinds)('a drain (%s)', (kind) => {
     expect(stateOf(pool)).toEqual({ pods: ['job'], isDrained: false });
   });
 
+  it('keeps a critical pod beside a skipped job that tolerates the cordon', () => {
+    const critical = pod('dns', first, { spec: { priority: 2_000_000_000 } });
+    const pool = boundLate(kind, [toleratingJob, critical]).run(40);
+    expect(stateOf(pool)).toEqual({ pods: ['job', 'dns'], isDrained: false });
+
+    pool.setPhase('job', 'Succeeded').after(1);
+    expect(stateOf(pool)).toEqual({ pods: ['job'], isDrained: true });
+  });
+
   it('keeps a mount pod for as long as a skipped pod remains', () => {
     const pool = boundLate(kind, [job, mount]).run(100);
     expect(stateOf(pool)).toEqual({ pods: ['job', 'mount'], isDrained: false });
@@ -128,6 +137,15 @@ describe.each(drainingKinds)('a drain (%s)', (kind) => {
     pool.refusal = () => undefined;
     expect(stateOf(pool.run(4))).toEqual({ pods: [], isDrained: true });
   });
+});
+
+it.each<[PoolPolicy['onDrainTimeout'], readonly string[]]>([
+  ['give-back', [first]],
+  ['wait', [first]],
+  ['force', []],
+])('under onDrainTimeout: %s, a forecast with a skipped job leaves %j', (onDrainTimeout, left) => {
+  const pool = boundLate('InPlacePool', [job], { onDrainTimeout: onDrainTimeout! });
+  expect(pool.forecast().left).toEqual(left);
 });
 
 describe('a drain skips no pod', () => {

@@ -339,8 +339,15 @@ describe('an unused slot', () => {
       outcome: 'claimed',
     },
     {
-      rule: 'is used despite a job if a user has selected the node',
+      rule: 'is withdrawn for a job even if a user has selected the node',
       ...withJob,
+      member: byUser,
+      outcome: 'closed',
+    },
+    {
+      rule: 'is used despite a job if a user has selected the node of a Shoot',
+      ...withJob,
+      kind: poolKinds.machines,
       member: byUser,
       outcome: 'claimed',
     },
