@@ -51,6 +51,9 @@ function findProblem(
   pod: ModelPod,
   node: string,
 ): PodProblem | undefined {
+  const { slowStart, landedAt = pod.createdAt } = pod;
+  if (slowStart && world.minute < landedAt + slowStart.minutes) return slowStart.problem;
+
   const byVersion = isFaulty(world, node) ? problemFromVersion(story, pod) : undefined;
   return byVersion ?? problemFromIncident(world, story, pod) ?? usualProblem(world, story, pod);
 }

@@ -3,6 +3,7 @@ import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { createEvictionMemory } from '@gardener-inplace/controller';
 import type { Write } from '@gardener-inplace/rollout';
 import {
+  keepsPending,
   type ModelBudget,
   type ModelContainer,
   type ModelPod,
@@ -18,11 +19,13 @@ const apiVersions: Readonly<Record<string, string>> = {
   StatefulSet: 'apps/v1',
   DaemonSet: 'apps/v1',
   Job: 'batch/v1',
+  ReplicationController: 'v1',
 };
 const waits: Readonly<Partial<Record<PodProblem, string>>> = {
   crashes: 'CrashLoopBackOff',
   'no-image': 'ImagePullBackOff',
   stuck: 'ContainerCreating',
+  initializes: 'PodInitializing',
 };
 
 function containerStatusOf(
@@ -40,6 +43,14 @@ function containerStatusOf(
     restartCount: restarts,
     state: reason === undefined ? { running: {} } : { waiting: { reason } },
     ...(lastExit && { lastState: { terminated: { ...exit, finishedAt: time(lastExit.at) } } }),
+  };
+}
+
+function annotationsOf({ annotations, isMarked, isMoving }: ModelPod): Record<string, string> {
+  return {
+    ...annotations,
+    ...(isMarked && { 'inplace.gardener.cloud/do-not-disturb': 'true' }),
+    ...(isMoving && { 'descheduler.alpha.kubernetes.io/eviction-in-progress': 'true' }),
   };
 }
 
@@ -61,9 +72,8 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
   } = pod;
   const isReady = readyAt <= minute;
   const changedAt = isReady ? readyAt : (container?.unreadySince ?? createdAt);
-  const isPending =
-    container?.restarts === 0 &&
-    (container.problem === 'stuck' || container.problem === 'no-image');
+  const isPending = container?.restarts === 0 && keepsPending(container.problem);
+  const annotations = annotationsOf(pod);
   const phase = isPending ? 'Pending' : 'Running';
   const readyStatus = isReady ? 'True' : 'False';
   const owner = ownerOf(pod);
@@ -86,10 +96,7 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
         deletionTimestamp: time(goneAt),
         deletionGracePeriodSeconds: grace * 60,
       }),
-      ...(pod.isMarked && { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } }),
-      ...(pod.isMoving && {
-        annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': 'true' },
-      }),
+      ...(Object.keys(annotations).length > 0 && { annotations }),
     },
     spec: {
       containers: [{ name: 'main' }],
@@ -97,6 +104,10 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
       terminationGracePeriodSeconds: grace * 60,
       ...(node !== undefined && { nodeName: node }),
       ...(pod.isCritical && { priority: 2_000_001_000, priorityClassName: 'system-node-critical' }),
+      ...(pod.slowStart?.problem === 'initializes' && { initContainers: [{ name: 'init' }] }),
+      ...(pod.toleratesCordon && {
+        tolerations: [{ key: 'node.kubernetes.io/unschedulable', operator: 'Exists' }],
+      }),
       ...(pod.tie === 'selector' && { nodeSelector: { [hostname]: home } }),
       ...(pod.tie === 'volume' && {
         volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }],
@@ -114,6 +125,12 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
               { type: 'Ready', status: readyStatus, lastTransitionTime: time(changedAt) },
             ],
             ...(container && { containerStatuses: [containerStatusOf(time, container, isReady)] }),
+            ...(pod.slowStart && { startTime: time(pod.landedAt ?? createdAt) }),
+            ...(container?.problem === 'initializes' && {
+              initContainerStatuses: [
+                { ...containerStatusOf(time, { restarts: 0 }, false), name: 'init' },
+              ],
+            }),
           },
   };
 }
@@ -152,6 +169,14 @@ function budgetOf(world: World, budget: ModelBudget): PodDisruptionBudget {
   };
 }
 
+/** Like the controller's check, it ignores the pods that have come despite the cordon. */
+function isDrained(world: World, name: string, cordonedSince: string | undefined): boolean {
+  const cordonedAt = cordonedSince === undefined ? Infinity : Date.parse(cordonedSince);
+  const hasReturned = ({ toleratesCordon = false, createdAt }: ModelPod): boolean =>
+    toleratesCordon && Date.parse(world.time(createdAt)) >= cordonedAt;
+  return world.podsToDrain(name).every(hasReturned);
+}
+
 export function clientOf(world: World) {
   const { store } = world;
   const memory = createEvictionMemory(() => new Date(world.time()));
@@ -166,6 +191,7 @@ export function clientOf(world: World) {
       pod.readyAt <= world.minute,
       pod.goneAt,
       pod.isMoving,
+      pod.isMarked,
       JSON.stringify(pod.container),
     ].join();
     if (!cache.has(key)) cache.set(key, podOf(world, pod));
@@ -193,7 +219,7 @@ export function clientOf(world: World) {
       case 'check-gone':
         return pod === undefined && store.get(plural, name)?.metadata?.uid !== write.uid;
       case 'check-drained':
-        return world.podsToDrain(name).length === 0;
+        return isDrained(world, name, write.cordonedSince);
     }
   }
 
@@ -203,6 +229,7 @@ export function clientOf(world: World) {
     const isDone = perform(write);
     const isStored = isDone && (write.verb === 'create' || write.verb === 'patch');
     if (isStored) world.circles.noteWrite(`${plural}/${name}`, store.get(plural, name));
+    for (const react of world.afterWrite) react();
     return isDone;
   }
 

@@ -49,11 +49,21 @@ export interface Pool extends Rollout {
   readonly setAside: (name: string, decision: SetAside | undefined) => string | undefined;
 }
 
-type Canary = { readonly canary?: number; readonly soak?: string };
+/** The keys of the policy that stories set. */
+export interface StoryPolicy {
+  readonly canary?: number;
+  readonly soak?: string;
+  readonly podHoldTimeout?: string;
+  readonly podHoldSelector?: string;
+  readonly drainTimeout?: string;
+  readonly onDrainTimeout?: 'give-back' | 'wait' | 'force';
+  readonly loadBalancerDelay?: string;
+}
+
 export type Driver<T extends Rollout = Rollout> = (
   world: World,
   maxUnavailable: number,
-  policy?: Canary,
+  policy?: StoryPolicy,
 ) => T;
 type Orchestration = 'Auto' | 'Manual';
 
@@ -278,6 +288,9 @@ const nodes: Driver<Pool> = (world, maxUnavailable, policy) => {
   };
 };
 
+/** The first level of the agent's protocol at which a pool may use every key of the policy. */
+const agentLevel = 2;
+
 /** Agents report every six hours, after a reboot or a downgrade, and when the pool has changed. */
 function reportHosts(world: World, pool: InPlacePool, hasChanged: boolean): void {
   const areAllDue = hasChanged || world.minute % 360 === 0;
@@ -291,6 +304,7 @@ function reportHosts(world: World, pool: InPlacePool, hasChanged: boolean): void
       revision,
       state: world.isUpdated(name) ? 'up-to-date' : 'outdated',
       at: world.time(),
+      agentLevel,
     });
     world.store.patch('nodes', name, { metadata: { annotations: { [marks.hostReport]: report } } });
   }

@@ -7,7 +7,7 @@ import type { World } from './world.js';
  */
 const quietMinutes = 10;
 
-const stateOf = (world: World): string =>
+export const stateOf = (world: World): string =>
   JSON.stringify([
     world.names.map((name) => world.node(name).metadata?.resourceVersion),
     world.pods.map((pod) => [pod.uid, pod.node, pod.role, world.isHealthy(pod)]),

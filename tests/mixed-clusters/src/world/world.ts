@@ -19,6 +19,12 @@ export interface PodTemplate {
   readonly runsOnce?: boolean;
   /** It has the annotation `do-not-disturb`. */
   readonly isMarked?: boolean;
+  readonly annotations?: Readonly<Record<string, string>>;
+  /** Its label `role`. Default: replica. */
+  readonly role?: string;
+  readonly toleratesCordon?: boolean;
+  /** What keeps it pending once it has a node, and for how many minutes. */
+  readonly slowStart?: { readonly problem: PodProblem; readonly minutes: number };
   /** It has no controller. */
   readonly isBare?: boolean;
   /** It counts against the room of its node. */
@@ -30,10 +36,14 @@ export interface PodTemplate {
 }
 
 /**
- * Why a pod is not ready. `stuck` is a sandbox that is never created, and `lost` a node that is
- * down.
+ * Why a pod is not ready. `stuck` is `ContainerCreating`, `initializes` an init container that
+ * runs, and `lost` a node that is down.
  */
-export type PodProblem = 'crashes' | 'no-image' | 'stuck' | 'unready' | 'lost';
+export type PodProblem = 'crashes' | 'no-image' | 'stuck' | 'initializes' | 'unready' | 'lost';
+
+/** The problems with which a pod's container does not start. */
+export const keepsPending = (problem: PodProblem | undefined): boolean =>
+  problem === 'stuck' || problem === 'no-image' || problem === 'initializes';
 
 /** What a kubelet reports. Only worlds in which pods can fail have it. */
 export interface ModelContainer {
@@ -50,6 +60,7 @@ export interface ModelPod extends PodTemplate {
   readonly home: string;
   readonly createdAt: number;
   role: string;
+  isMarked?: boolean;
   node?: string;
   readyAt: number;
   goneAt?: number;
@@ -95,6 +106,10 @@ export class World {
   readonly budgets: ModelBudget[] = [];
   /** Each runs once a minute. */
   readonly controllers: (() => void)[] = [];
+  /** Each runs after every write of a planner, to act before its next one. */
+  readonly afterWrite: (() => void)[] = [];
+  /** Each sees every pod that is about to be evicted or killed. */
+  readonly beforeRemoval: ((pod: ModelPod) => void)[] = [];
   /** By app: returns the HTTP status with which it refuses an eviction. */
   readonly webhooks = new Map<string, (pod: ModelPod) => number | undefined>();
   /** Desired replicas by owner. */
@@ -173,7 +188,7 @@ export class World {
       name: name ?? uid,
       uid,
       home,
-      role: 'replica',
+      role: template.role ?? 'replica',
       createdAt: this.minute,
     };
     this.pods = [...this.pods, pod];
@@ -185,6 +200,7 @@ export class World {
   }
 
   kill(pod: ModelPod): void {
+    for (const watch of this.beforeRemoval) watch(pod);
     this.killed.push(`${pod.name} at minute ${this.minute}`);
     this.stop(pod, 0);
   }
@@ -219,11 +235,12 @@ export class World {
       return refusal(code, `admission webhook "${pod.app}.example" denied the request: not now`);
     }
     const budget = this.currentBudgets().find((each) => covers(each, pod));
-    const isPending = pod.container?.problem === 'stuck' || pod.container?.problem === 'no-image';
+    const isPending = keepsPending(pod.container?.problem);
     const status = budget && !isPending && this.statusOf(budget);
     if (status && status.currentHealthy - Number(this.isHealthy(pod)) < status.desiredHealthy) {
       return refusal(429, "Cannot evict pod as it would violate the pod's disruption budget.");
     }
+    for (const watch of this.beforeRemoval) watch(pod);
     if (pod.isMarked || pod.isBare) this.lostWork.push(`${pod.name} at minute ${this.minute}`);
     this.stop(pod);
     return { outcome: 'accepted' };
