@@ -9,7 +9,7 @@ import { hasRunningUpdate, type RolloutNode } from '../node.js';
 import { formatJobKeys, jobKeyOf, parseJobKeys } from '../record/job-waits.js';
 import type { JobWait, RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { isInLine } from './gates.js';
+import { isDueForUpdate } from './gates.js';
 import { readHolds } from './holding-pods.js';
 
 // These keep the two fields within 30,000 characters. Any further job counts as a later one.
@@ -64,7 +64,7 @@ function dropEndedJobs(context: StartContext, { firstJobs, jobWaits }: FirstJobs
 /** Notes the jobs of all nodes. One whose timeout has begun for an earlier target keeps it. */
 function noteFirstJobs(context: StartContext, waits: readonly JobWait[]): FirstJobs {
   const nodes = context.realPool?.members ?? context.listSimulatedNodes?.() ?? context.nodes;
-  const line = nodes.filter((member) => isInLine(context, member));
+  const line = nodes.filter((member) => isDueForUpdate(context, member));
   const jobs = new Set(listJobKeys(context, [...line, ...nodes]));
 
   const waiting = new Set(waits.flatMap(({ pods }) => parseJobKeys(pods)));

@@ -142,7 +142,7 @@ export function userRequestGate(
 }
 
 /** Whether the node waits for its update, and no user has to select or release it first. */
-export function isInLine(context: StartContext, member: RolloutNode): boolean {
+export function isDueForUpdate(context: StartContext, member: RolloutNode): boolean {
   if (member.state !== 'waiting' || awaitsUserSelection(member)) return false;
   return userRequestGate(member.node, context) === undefined;
 }

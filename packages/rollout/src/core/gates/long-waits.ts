@@ -15,7 +15,7 @@ import { formatTime, minute, timestamp } from '../../objects/time.js';
 import { awaitsUserSelection, hasRunningUpdate, type RolloutNode } from '../node.js';
 import type { LongWait, RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { isInLine } from './gates.js';
+import { isDueForUpdate } from './gates.js';
 import { describeHoldingPod, listHolds } from './holding-pods.js';
 
 /** How long a node waits for a pod until the pool needs manual action, and how long turns last. */
@@ -186,7 +186,7 @@ export function findOverdueHold(
     if (member === undefined || context.time < Date.parse(wait.since) + patience) continue;
 
     // A user who holds the node or has set it aside is not waiting for its update.
-    if (!isInLine(context, member)) continue;
+    if (!isDueForUpdate(context, member)) continue;
 
     const holds = listHolds(context, member.node);
     const hold = findOldest(holds.filter(isUnlimited));
@@ -205,7 +205,7 @@ export function findOverdueHold(
  * The age of a marked pod says nothing, because it may have marked itself for one short build.
  */
 function findStandstill(context: StartContext, progress: RolloutProgress): OverdueHold | undefined {
-  const line = context.nodes.filter((member) => isInLine(context, member));
+  const line = context.nodes.filter((member) => isDueForUpdate(context, member));
   if (line.length < 2 || hasRunningUpdate(context)) return undefined;
 
   const findOldHold = ({ node }: RolloutNode): PodHold | undefined =>

@@ -8,7 +8,7 @@ import { observe } from '../../../src/core/observation.js';
 import type { Track } from '../../../src/core/record/track.js';
 import { blocked } from '../../../src/objects/blocker.js';
 import { nameOf } from '../../../src/objects/helpers.js';
-import { controlPlane, ownedBy, pod } from '../../support/builders.js';
+import { controlPlane, ownedBy, pod, selected } from '../../support/builders.js';
 import { stop } from '../proof/proof-builders.js';
 import {
   member,
@@ -87,7 +87,7 @@ describe('the room', () => {
     },
     {
       rule: 'of users is separate from ours',
-      nodes: [waiting('a'), waiting('b', { facts: { selection: 'by-user' } })],
+      nodes: [waiting('a'), waiting('b', { labels: selected, facts: { selection: 'by-user' } })],
       freeSlots: 0,
       freeForUsers: 1,
       start: ['b'],

@@ -3,7 +3,7 @@ import { marks } from '@gardener-inplace/api';
 import { decideStarts } from '../../../src/core/gates/starts.js';
 import { poolKinds } from '../../../src/core/kinds.js';
 import type { RolloutProgress } from '../../../src/core/record/progress.js';
-import { since } from '../../support/builders.js';
+import { selected, since } from '../../support/builders.js';
 import {
   member,
   minutesAgo,
@@ -17,7 +17,7 @@ const decide = (pool: PoolTraits) => decideStarts(poolContext(pool));
 
 const updated = member('a', 'done');
 const waiting = member('z', 'waiting');
-const selectedByUser = member('u', 'waiting', { facts: { selection: 'by-user' } });
+const selectedByUser = member('u', 'waiting', { labels: selected, facts: { selection: 'by-user' } });
 const inZone = (name: string, zone: string) =>
   member(name, 'waiting', { labels: { [marks.zone]: zone } });
 
