@@ -110,9 +110,9 @@ export interface PodVolume {
 export interface Toleration {
   /** Key of the taint. Absent, with operator `Exists`: every taint. */
   readonly key?: string;
-  /** `Equal` (default) or `Exists`. */
+  /** `Equal` (default), `Exists`, or `Gt` and `Lt` for a taint with a greater or lesser integer. */
   readonly operator?: string;
-  /** Value of the taint, for `Equal`. */
+  /** What the value of the taint is compared with, unless the operator is `Exists`. */
   readonly value?: string;
   /** Effect of the taint. Absent: each. */
   readonly effect?: string;

@@ -3,19 +3,38 @@ import type { Node } from '../kinds/node.js';
 import type { Pod, Toleration } from '../kinds/pod.js';
 import type { Taint } from '../kinds/shoot-worker.js';
 import { marks } from '../marks.js';
+import { parseInt64 } from './node-selection.js';
 
 /** Kubernetes gives this taint to a cordoned node. */
 export const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 /**
  * Whether a toleration matches a taint. As in Kubernetes, an empty effect matches every effect, and
- * `Exists` with an empty key matches every key. Any other operator is read as `Equal`.
+ * `Exists` with an empty key matches every key. `Gt` and `Lt` need no look at their feature gate,
+ * because the API server refuses them without it. Any other operator is read as `Equal`.
+ *
+ * @source kubernetes, `ToleratesTaint` in api/core/v1/toleration.go
  */
 export function tolerates(toleration: Toleration, taint: Taint): boolean {
   const { key, operator, value, effect } = toleration;
   if (effect && effect !== taint.effect) return false;
   if (operator === 'Exists') return !key || key === taint.key;
-  return key === taint.key && (value ?? '') === (taint.value ?? '');
+  if (key !== taint.key) return false;
+  if (operator === 'Gt') return isGreater(taint.value, value);
+  if (operator === 'Lt') return isGreater(value, taint.value);
+  return (value ?? '') === (taint.value ?? '');
+}
+
+function isGreater(a: string | undefined, b: string | undefined): boolean {
+  const left = parseCanonicalInteger(a);
+  const right = parseCanonicalInteger(b);
+  return left !== undefined && right !== undefined && left > right;
+}
+
+/** Unlike a node selector, a toleration compares no number with a plus sign or a leading zero. */
+function parseCanonicalInteger(text: string | undefined): bigint | undefined {
+  const value = parseInt64(text);
+  return value?.toString() === text ? value : undefined;
 }
 
 /** Whether the pod has a toleration for each of the taints. */
