@@ -31,7 +31,13 @@ export type {
   Store,
 } from '@gardener-inplace/node-state';
 export type { RolloutAssumptions } from './core/forecast/assumptions.js';
-export type { NodeForecast, Rollout, RolloutForecast, Wave } from './core/forecast/types.js';
+export type {
+  NodeForecast,
+  Rollout,
+  RolloutDelay,
+  RolloutForecast,
+  Wave,
+} from './core/forecast/types.js';
 export type { Call, CallAnswer } from './core/record/calls.js';
 export type { Gate } from './core/gate.js';
 export type { SelectionStop } from './core/gates/gates.js';

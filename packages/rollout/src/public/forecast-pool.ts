@@ -65,6 +65,7 @@ const optionNames: readonly (keyof ForecastPoolOptions)[] = [
   'afterEndsAt',
   'minutesPerNode',
   'maximumRounds',
+  'explainsDelay',
 ];
 
 /** A forecast, and what it is based on. */

@@ -24,6 +24,8 @@ export interface RolloutAssumptions {
   readonly minutesPerNode?: number;
   /** Maximum number of steps of the simulated clock. Default: 10,000 plus four for each node. */
   readonly maximumRounds?: number;
+  /** Whether to work out the forecast's `delay`, which takes up to 7 more runs. Default: false. */
+  readonly explainsDelay?: boolean;
 }
 
 /** The assumptions with their defaults applied. Times and durations are in milliseconds. */

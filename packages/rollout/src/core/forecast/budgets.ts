@@ -12,6 +12,8 @@ import type { ForecastInput } from './input.js';
 
 /** Answers questions about the budgets of a pool. Nodes are given by name. */
 export interface BudgetModel {
+  /** Lists the evictions from the node that need the consent of a budget. */
+  readonly evictionsOn: (node: string) => readonly Eviction[];
   /** Returns the budgets that the node's drain needs, as `namespace/name`. */
   readonly neededBy: (node: string) => ReadonlySet<string>;
   /** Returns why the node can never be drained, or undefined if it can. */
@@ -32,6 +34,7 @@ export function modelBudgets({
   const settingsByNode = new Map(nodes.map(({ name, settings }) => [name, settings]));
 
   return {
+    evictionsOn: evictions.on,
     neededBy: (node) =>
       new Set(evictions.on(node).flatMap((eviction) => eviction.budgets.map(budgetName))),
     findDrainBlocker(node) {

@@ -15,6 +15,7 @@ import {
   type RolloutAssumptions,
 } from './assumptions.js';
 import { advanceTo, findNextTime } from './clock.js';
+import { findDelay } from './delay.js';
 import type { ForecastInput } from './input.js';
 import { explainLeftNodes } from './left-nodes.js';
 import { SimulatedPool } from './pool.js';
@@ -45,7 +46,14 @@ export function simulate(
   const simulation = prepareSimulation(caller, input, assumptions);
   continueRunningUpdates(simulation);
   runClock(simulation);
-  return buildForecast(simulation);
+  const forecast = buildForecast(simulation);
+  if (assumptions.explainsDelay !== true) return forecast;
+
+  const start = { context: simulation.startingPoint.simulated, budgets: simulation.pool.budgets };
+  const delay = findDelay(input, forecast, start, (variant) =>
+    simulate(caller, variant, { ...assumptions, explainsDelay: false }),
+  );
+  return delay === undefined ? forecast : { ...forecast, delay };
 }
 
 function prepareSimulation(

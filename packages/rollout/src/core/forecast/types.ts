@@ -41,6 +41,19 @@ export interface Rollout {
   readonly left: readonly string[];
 }
 
+/** The time that a rollout loses to PodDisruptionBudgets, and to pods that nodes wait for. */
+export interface RolloutDelay {
+  /** How much sooner the rollout would end without all of them. */
+  readonly minutes: number;
+  /** The one that adds most time by itself. Absent if they cost time only together. */
+  readonly costliest?: {
+    readonly kind: 'PodDisruptionBudget' | 'Pod';
+    /** As `namespace/name`. */
+    readonly name: string;
+    readonly minutes: number;
+  };
+}
+
 /** A simulated rollout with its times. */
 export interface RolloutForecast extends Rollout {
   /** Start of the simulation, RFC 3339. */
@@ -52,6 +65,8 @@ export interface RolloutForecast extends Rollout {
   /** The time for one node that the simulation used. */
   readonly minutesPerNode: number;
   readonly nodes: readonly NodeForecast[];
+  /** Present only with the option `explainsDelay`, and only if there is a delay. */
+  readonly delay?: RolloutDelay;
   /** Nodes that fit no window. Absent if there are none. */
   readonly warnings?: readonly PoolWarning[];
   /** When canaries are updated and soak, the rollout pauses between waves, and windows are open. */
