@@ -100,6 +100,8 @@ export {
   templateHashOf,
 } from './public/machines.js';
 export { describeNodesLease, readNodesLease } from './public/nodes-lease.js';
+export { forecastRoom, type RoomForecast } from './public/room-forecast.js';
+export { type WaveLimit, waveLimitOfMachines, waveLimitOfPolicy } from './public/wave-limits.js';
 export { evictedWorkloads, nodesInRecord } from './public/snapshot-needs.js';
 export {
   type PodQuery,

@@ -54,6 +54,11 @@
         annotations.
     NOT_REPORTED:
       meaning: 'In a forecast: some agents have not reported yet, so the forecast assumes that their nodes need the update.'
+    WAVE_TOO_LARGE:
+      meaning: >-
+        In `drain-check` and `simulate`: the pool may take more nodes at once than the cluster or a zone can spare, so evicted pods
+        may stay Pending.
+      fix: Lower `maxUnavailable`, or add nodes.
 
 - heading: '## Findings of drain-check'
   intro: |

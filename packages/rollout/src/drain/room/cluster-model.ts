@@ -2,7 +2,7 @@
 // the caches of these indexes, but keeps the pods that it moves in its own `Scheduler`.
 import type { Node, Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/internal';
-import { memoized, nameOf } from '../../objects/helpers.js';
+import { countWhere, lazy, memoized, nameOf } from '../../objects/helpers.js';
 import { readOnce } from '../../objects/shared-reading.js';
 import { isExpectedByBudget } from '../budget-status.js';
 import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';
@@ -11,6 +11,7 @@ import type { Effort } from './effort.js';
 import { createNodeInfo, type NodeInfo } from './node-info.js';
 import type { NodeSearchIndex } from './node-search.js';
 import { indexPodsByTag, type PodIndex } from './pod-index.js';
+import { readSchedulingSpec } from './pod-spec.js';
 import { indexTopology, type TopologyIndex } from './topology-spread.js';
 import { indexResources, type ResourceIndex } from './unlisted-resources.js';
 
@@ -28,6 +29,11 @@ export interface ClusterModel extends NodeSearchIndex {
   /** The pods that have not finished and are not terminating. The model ignores all others. */
   readonly pods: readonly Pod[];
   readonly podsOn: (nodeName: string) => readonly Pod[];
+  /** The names of the nodes that pods run on, whether or not those nodes are known. */
+  readonly nodeNamesOfPods: readonly string[];
+  readonly unscheduledPods: () => readonly Pod[];
+  /** Counts the pods whose spec is incomplete or malformed. They are taken to request nothing. */
+  readonly countUnreadablePods: () => number;
   readonly podIndex: PodIndex;
   readonly resourceIndex: ResourceIndex;
   readonly antiAffinityIndex: AntiAffinityIndex;
@@ -47,6 +53,9 @@ export function buildClusterModel(input: ClusterModelInput): ClusterModel {
     nodesByName: new Map(nodes.map((node) => [node.name, node])),
     pods,
     podsOn,
+    nodeNamesOfPods: shared.nodeNamesOfPods,
+    unscheduledPods: shared.unscheduledPods,
+    countUnreadablePods: shared.countUnreadablePods,
     volumes: readOnce(input, volumesByClaim, input.volumes),
     requiredFeatures: input.requiredFeatures,
     podIndex,
@@ -66,6 +75,9 @@ function indexModelPods(allPods: readonly Pod[]) {
   return {
     pods,
     podsOn,
+    nodeNamesOfPods: [...podsByNode.keys()].filter((name) => name !== ''),
+    unscheduledPods: lazy(() => pods.filter(({ spec }) => !spec?.nodeName)),
+    countUnreadablePods: lazy(() => countWhere(pods, (pod) => !readSchedulingSpec(pod))),
     podsByTagIn: indexPodsByTag(pods),
     findTermsToTest: indexTerms(pods),
     describeNode: memoized((node: Node) => createNodeInfo(node, podsOn(nameOf(node)))),

@@ -36,7 +36,7 @@ export interface FreeCapacity {
 }
 
 /** What one pod takes of the resource `pods`, which is counted in thousandths like all others. */
-const onePod = 1000;
+export const onePod = 1000;
 
 export function createNodeInfo(node: Node, pods: readonly Pod[]): NodeInfo {
   const allocatable = readAllocatable(node);

@@ -58,7 +58,21 @@ export function getOrStartSearch(
   pod: Pod,
   requirements: PodRequirements,
 ): NodeSearch {
-  const criteria: NodeCriteria = {
+  const criteria = readCriteria(index, pod, requirements);
+  const key = criteriaKey(criteria);
+  const search = index.searches.get(key) ?? startSearch(index, criteria);
+
+  if (index.searches.size >= maximumSearches) index.searches.clear();
+  index.searches.set(key, search);
+  return search;
+}
+
+export function readCriteria(
+  index: NodeSearchIndex,
+  pod: Pod,
+  requirements: PodRequirements,
+): NodeCriteria {
+  return {
     pod,
     requirements,
     features: index.requiredFeatures(pod),
@@ -66,12 +80,6 @@ export function getOrStartSearch(
       .map((claim) => index.volumes.get(claim)?.nodeAffinity?.required)
       .filter((affinity) => affinity !== undefined),
   };
-  const key = criteriaKey(criteria);
-  const search = index.searches.get(key) ?? startSearch(index, criteria);
-
-  if (index.searches.size >= maximumSearches) index.searches.clear();
-  index.searches.set(key, search);
-  return search;
 }
 
 function startSearch({ nodes, effort }: NodeSearchIndex, criteria: NodeCriteria): NodeSearch {
@@ -116,7 +124,12 @@ export function countRejectionsOfOtherNodes(search: NodeSearch, drainedNode: Nod
 }
 
 /** The key has to cover everything that `whyRejected` reads of the criteria. */
-function criteriaKey({ pod, requirements, features, volumeAffinities }: NodeCriteria): string {
+export function criteriaKey({
+  pod,
+  requirements,
+  features,
+  volumeAffinities,
+}: NodeCriteria): string {
   return JSON.stringify([
     nodeSelectionKey(pod),
     pod.spec?.tolerations,
@@ -128,13 +141,18 @@ function criteriaKey({ pod, requirements, features, volumeAffinities }: NodeCrit
 }
 
 function whyRejected(criteria: NodeCriteria, node: NodeInfo): string | undefined {
-  const { pod, requirements, features, volumeAffinities } = criteria;
+  return whyExcluded(criteria, node) ?? findShortage(node.initialCapacity(), criteria.requirements);
+}
+
+/** Says why a node would not take the pod even if it were empty. */
+export function whyExcluded(criteria: NodeCriteria, node: NodeInfo): string | undefined {
+  const { pod, features, volumeAffinities } = criteria;
   if (node.isDown) return 'not Ready';
   if (!toleratesAll(pod, node.taints)) return 'a cordon or taint';
   if (!podSelectsNode(pod, node.object)) return 'no match for its node selector';
   if (!declaresAll(node.object, features)) return 'a missing feature';
   if (!canMountAll(node.object, volumeAffinities)) return 'no access to its volume';
-  return findShortage(node.initialCapacity(), requirements);
+  return undefined;
 }
 
 const canMountAll = (node: Node, volumeAffinities: readonly NodeSelector[]): boolean =>

@@ -1,6 +1,6 @@
 // Writes the notes that tell a user how far to trust the check for room: what it is unsure of, what
 // it has skipped, and what it could not consider.
-import type { PodDisruptionBudget } from '@gardener-inplace/api';
+import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { counted, countWhere, listed, podName } from '../../objects/helpers.js';
 import { volumeClaimsOf } from '../volumes.js';
 import { needsNamespaceLabels } from './anti-affinity.js';
@@ -8,7 +8,7 @@ import type { ClusterModel } from './cluster-model.js';
 import { describeRejections } from './filter.js';
 import { type DrainScenario, listBudgets, type PodMove } from './moves.js';
 import { selectPodsOfBudget } from './pod-index.js';
-import { readAntiAffinityTerms, readSchedulingSpec } from './pod-spec.js';
+import { readAntiAffinityTerms } from './pod-spec.js';
 import type { UnschedulablePod } from './simulation.js';
 
 /** The results of the simulations that are worth a note, but are not risks. */
@@ -34,7 +34,16 @@ export function listNotes(
   scenarios: readonly DrainScenario[],
 ): readonly string[] {
   const moves = scenarios.flatMap((scenario) => scenario.moves);
-  const gaps = [...describeMissingData(cluster, moves), ...describeUnreadPodFields(cluster, moves)];
+  const gaps = [
+    ...describeMissingNodes(cluster),
+    ...describeMissingPods(cluster, moves),
+    ...describeUnknownCapacity(cluster),
+    ...describeUnreadNeeds(
+      cluster,
+      moves.map(({ pod }) => pod),
+    ),
+    ...describeUnreadAntiAffinity(cluster),
+  ];
   return [
     ...describeCaveats(caveats),
     ...gaps.map((gap) => `not considered: ${gap}`),
@@ -69,19 +78,32 @@ function describeCaveats(caveats: Caveats): readonly string[] {
   return notes;
 }
 
-/** Describes the nodes, pods and capacity that the objects refer to, but do not include. */
-function describeMissingData(cluster: ClusterModel, moves: readonly PodMove[]): readonly string[] {
+/** Describes the missing data that a count of spare nodes depends on. */
+export function describeUnknownRoom(
+  cluster: ClusterModel,
+  pods: readonly Pod[],
+): readonly string[] {
+  return [
+    ...describeMissingNodes(cluster),
+    ...describeUnknownCapacity(cluster),
+    ...describeUnreadNeeds(cluster, pods),
+  ];
+}
+
+function describeMissingNodes({ nodeNamesOfPods, nodesByName }: ClusterModel): readonly string[] {
+  const count = countWhere(nodeNamesOfPods, (name) => !nodesByName.has(name));
+  return count > 0
+    ? [`${counted(count, 'node')} that pods run on, but that could not be read`]
+    : [];
+}
+
+function describeMissingPods(cluster: ClusterModel, moves: readonly PodMove[]): readonly string[] {
+  const count = countWhere(listBudgets(moves), (budget) => hasMissingPods(cluster, budget));
+  return count > 0 ? [`pods of ${counted(count, 'disruption budget')} that could not be read`] : [];
+}
+
+function describeUnknownCapacity(cluster: ClusterModel): readonly string[] {
   const gaps: string[] = [];
-
-  const missingNodeCount = countMissingNodes(cluster);
-  if (missingNodeCount > 0) {
-    gaps.push(`${counted(missingNodeCount, 'node')} that pods run on, but that could not be read`);
-  }
-
-  const budgetCount = countWhere(listBudgets(moves), (budget) => hasMissingPods(cluster, budget));
-  if (budgetCount > 0) {
-    gaps.push(`pods of ${counted(budgetCount, 'disruption budget')} that could not be read`);
-  }
 
   const unsizedNodeCount = countWhere(
     cluster.nodes,
@@ -102,34 +124,26 @@ function describeMissingData(cluster: ClusterModel, moves: readonly PodMove[]): 
   return gaps;
 }
 
-function countMissingNodes({ pods, nodesByName }: ClusterModel): number {
-  const missingNames = new Set<string>();
-  for (const { spec } of pods) {
-    if (spec?.nodeName && !nodesByName.has(spec.nodeName)) missingNames.add(spec.nodeName);
-  }
-  return missingNames.size;
-}
-
 /** Whether the status of a budget counts more healthy pods than the check has been given. */
 function hasMissingPods({ podIndex }: ClusterModel, budget: PodDisruptionBudget): boolean {
   return (budget.status?.currentHealthy ?? 0) > selectPodsOfBudget(podIndex, budget).length;
 }
 
 /** Describes the requirements of pods that the model could not evaluate. */
-function describeUnreadPodFields(
-  { pods, volumes }: ClusterModel,
-  moves: readonly PodMove[],
+function describeUnreadNeeds(
+  { countUnreadablePods, volumes }: ClusterModel,
+  movingPods: readonly Pod[],
 ): readonly string[] {
   const gaps: string[] = [];
 
-  const unreadablePodCount = countWhere(pods, (pod) => readSchedulingSpec(pod) === undefined);
+  const unreadablePodCount = countUnreadablePods();
   if (unreadablePodCount > 0) {
     gaps.push(
       `the requests and rules of ${counted(unreadablePodCount, 'pod')} with an incomplete or malformed spec`,
     );
   }
 
-  const podsWithMissingVolumes = countWhere(moves, ({ pod }) =>
+  const podsWithMissingVolumes = countWhere(movingPods, (pod) =>
     volumeClaimsOf(pod).some((claim) => !volumes.has(claim)),
   );
   if (podsWithMissingVolumes > 0) {
@@ -137,14 +151,11 @@ function describeUnreadPodFields(
       `the PersistentVolumes of ${counted(podsWithMissingVolumes, 'pod')}, which could not be read`,
     );
   }
-
-  const podsNeedingNamespaceLabels = countWhere(pods, (pod) =>
-    readAntiAffinityTerms(pod).some(needsNamespaceLabels),
-  );
-  if (podsNeedingNamespaceLabels > 0) {
-    gaps.push(
-      `the anti-affinity of ${counted(podsNeedingNamespaceLabels, 'pod')}, where it selects namespaces by label`,
-    );
-  }
   return gaps;
+}
+
+function describeUnreadAntiAffinity({ pods }: ClusterModel): readonly string[] {
+  const count = countWhere(pods, (pod) => readAntiAffinityTerms(pod).some(needsNamespaceLabels));
+  if (count === 0) return [];
+  return [`the anti-affinity of ${counted(count, 'pod')}, where it selects namespaces by label`];
 }

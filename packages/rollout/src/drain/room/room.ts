@@ -1,8 +1,8 @@
 // Predicts whether the pods of a drained node find room on other nodes. The result is only a
 // forecast, so `checkDrain` reports it, but no plan depends on it.
 //
-// This is the entry point of the folder. `moves.ts` turns each drain into a scenario, which
-// `simulation.ts` runs against the model of kube-scheduler in `scheduler.ts`.
+// `moves.ts` turns each drain into a scenario, which `simulation.ts` runs against the model of
+// kube-scheduler in `scheduler.ts`. For several nodes at once, see `spare-nodes.ts`.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/internal';
 import { podName } from '../../objects/helpers.js';
