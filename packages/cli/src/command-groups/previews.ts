@@ -29,6 +29,7 @@ export const previewCommands: CommandGroup = {
       about: [
         'Finds pods without a controller, single replicas, running jobs, do-not-disturb annotations, blocking PodDisruptionBudgets, replacements that no node has room for, finalizers, long grace periods, local data, and pods that need a feature which no other node declares. During a rollout, only nodes that still need the update are checked. Changes nothing.',
         "Without a name, it checks all in-place pools, or else all nodes. Each node is checked as if no other were drained, and admission webhooks are not called. In a Shoot's manual pool, it assumes that you select the nodes, unless roll has begun a rollout.",
+        'For each pool, it also counts how many nodes the cluster can spare at once, and reports a larger maxUnavailable. That does not change the exit code.',
       ],
       flags: [...poolFlags, 'kubernetes-version', 'fail-on'],
       example: 'kubectl inplace drain-check workers',
@@ -44,6 +45,7 @@ export const previewCommands: CommandGroup = {
         'Assumes that every update succeeds, and that pods leave unless their PodDisruptionBudget allows no disruption. Checks and hooks succeed, evicted pods are ready at once, and nodes that have failed or are down stay so. A node whose wait has no known end is listed as not updated. Changes nothing.',
         'If you name a manual pool, the forecast shows how roll would update it, with the last policy that roll used. An InPlacePool is forecast with its own policy. Flags change single keys of that policy, and --policy replaces it.',
         'Each pool is forecast separately, without the future updates of other pools on shared nodes. For a new kubernetesVersion, it names the pods that need a feature which the new kubelet does not declare.',
+        'It names the PodDisruptionBudget or pod that costs most time, and counts spare nodes as drain-check does. The times do not allow for a lack of room.',
       ],
       flags: [...poolFlags, ...policyFlags, 'minutes-per-node'],
       example: 'kubectl inplace simulate -f objects.json --minutes-per-node 15',

@@ -1,18 +1,23 @@
 // `kubectl inplace drain-check` lists the pods that a drain would disrupt or wait for. It exits
 // with 1 if a pod has the effect of `--fail-on`, or a more serious one.
 import { parseVersion, type Pod } from '@gardener-inplace/api';
-import type { DrainRisk } from '@gardener-inplace/rollout';
+import { groupBy } from '@gardener-inplace/api/internal';
+import type { DrainRisk, PoolPolicy } from '@gardener-inplace/rollout';
 import { podsToDrain } from '@gardener-inplace/rollout/drain';
+import type { RoomForecast } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
 import { hasPlacedPods, type LoadedPools } from '../pools/cluster-objects.js';
+import { isBeingRolled } from '../pools/conductor-state.js';
 import { findDrainRisks, formatDrainRisks } from '../pools/drain-risks.js';
 import { type DrainTarget, howToSaveObjects, selectDrainTargets } from '../pools/drain-targets.js';
 import { withoutSameNamedPools } from '../pools/find-pool.js';
+import { manualWaveLimit } from '../pools/kinds/gardener-pool.js';
 import { loadObjects, noteMissingVolumes } from '../pools/load-pools.js';
+import { findRoom, formatRoom } from '../pools/room.js';
 import { Problem } from '../problem/problem.js';
 
 type Effects = readonly DrainRisk['effect'][];
@@ -32,6 +37,9 @@ interface DrainCheck {
   readonly affectedNodes: readonly string[];
   readonly notes: readonly string[];
 }
+
+/** The room for one pool. `pool` is absent for nodes that are in no pool. */
+type PoolRoom = RoomForecast & { readonly namespace?: string; readonly pool?: string };
 
 export async function execute(call: Call): Promise<number> {
   requireOutputFormat(call);
@@ -53,13 +61,15 @@ export async function execute(call: Call): Promise<number> {
     );
   }
   const check = checkDrains(call, loaded, targets);
+  const room = checkRoom(call, loaded, targets, policy);
 
   const { risks, affectedNodes, notes } = check;
   print(call, {
-    data: { nodes: nodeNamesOf(targets), risks, notes },
+    data: { nodes: nodeNamesOf(targets), risks, notes, room },
     blocks: ({ isWide }) => [
       ...formatDrainRisks(risks, { isWide }),
-      [...notes.map((note) => `note: ${note}`), summarize(call, loaded, check)],
+      ...room.map((each) => formatRoom(each.pool, each, { isWide })),
+      [...notes.map((note) => `note: ${note}`), summarize(call, loaded, check, room)],
     ],
     names: affectedNodes.map((node) => `node/${node}`),
   });
@@ -149,16 +159,50 @@ function checkDrains(
   return { targets, risks, affectedNodes: [...new Set(affectedNodes)], notes: [...notes] };
 }
 
+/** Counts the spare nodes of each checked pool. A single node that the user has named has none. */
+function checkRoom(
+  call: Call,
+  { objects }: LoadedPools,
+  targets: readonly DrainTarget[],
+  userPolicy: PoolPolicy,
+): readonly PoolRoom[] {
+  const [subject] = call.positionals;
+  if (targets.length === 1 && targets[0]?.node === subject) return [];
+
+  return [...groupBy(targets, ({ pool }) => pool ?? 'none')].map(([pool, group]) => {
+    const pending = nodeNamesOf(group);
+    if (pool === 'none') {
+      const limit = manualWaveLimit(userPolicy, pending.length, false);
+      return findRoom(call, objects, { members: pending, pending, policy: userPolicy, limit });
+    }
+
+    const policy = pool.policy(userPolicy);
+    const members = pool.members().map(({ name }) => name);
+    const limit = pool.waveLimit(policy, pool.mayBeConducted && isBeingRolled(objects, pool.name));
+    const room = findRoom(call, objects, { members, pending, policy, limit });
+    return { namespace: pool.namespace, pool: pool.name, ...room };
+  });
+}
+
 /** Identifies a risk. The risk of a job is the same whichever of its pods it was found for. */
 function riskKey({ pod, job, detail }: DrainRisk): string {
   const [namespace] = pod.split('/');
   return job === undefined ? `${pod} ${detail}` : `${namespace} ${detail}`;
 }
 
-function summarize(call: Call, loaded: LoadedPools, check: DrainCheck): string {
+function summarize(
+  call: Call,
+  loaded: LoadedPools,
+  check: DrainCheck,
+  room: readonly PoolRoom[],
+): string {
+  const lacksRoom = room.some(({ warning }) => warning !== undefined);
+  const isAllClear = check.risks.length === 0 && !lacksRoom;
   const sentences = [
     `Checked ${counted(check.targets.length, 'node')}.`,
-    check.risks.length === 0 ? describeAllClear(call, loaded, check) : describeAffected(check),
+    isAllClear ? describeAllClear(call, loaded, check) : undefined,
+    check.risks.length > 0 ? describeAffected(check) : undefined,
+    lacksRoom ? 'A wave may take more nodes than the cluster can spare.' : undefined,
     describeStayingPods(loaded, check),
   ];
   return sentences.filter((sentence) => sentence !== undefined).join(' ');

@@ -2,6 +2,7 @@
 // and which pods are affected. It writes nothing.
 import { readDuration } from '@gardener-inplace/api/helpers';
 import { durationText, listed } from '@gardener-inplace/api/internal';
+import type { RolloutDelay } from '@gardener-inplace/rollout';
 import { timeText } from '@gardener-inplace/rollout/internal';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
@@ -15,6 +16,7 @@ import { narrowPools } from '../pools/find-pool.js';
 import { forecastPools, type SimulatedPool } from '../pools/forecasts.js';
 import { loadPools, printVisibilityNotes } from '../pools/load-pools.js';
 import { requirePools } from '../pools/missing-objects.js';
+import { formatRoom } from '../pools/room.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { contextName, forecastPage } from '../timeline/pools.js';
@@ -100,7 +102,15 @@ function simulationBlocks(
 ): readonly Block[] {
   const summaries = pools.map(summarizeRollout).filter((lines) => lines.length > 0);
   const risks = pools.flatMap((pool) => pool.risks);
-  return [waveTable(pools, formatAfter), ...summaries, ...formatDrainRisks(risks, { isWide })];
+  const rooms = pools.flatMap(({ pool, room }) =>
+    room ? [formatRoom(pool, room, { isWide })] : [],
+  );
+  return [
+    waveTable(pools, formatAfter),
+    ...summaries,
+    ...rooms,
+    ...formatDrainRisks(risks, { isWide }),
+  ];
 }
 
 function waveTable(pools: readonly SimulatedPool[], formatAfter: MinutesFormat): Block {
@@ -139,7 +149,18 @@ function summarizeRollout(simulated: SimulatedPool): readonly string[] {
   const canaries = nodes.filter(({ isCanary }) => isCanary).map(({ name }) => name);
   if (canaries.length > 0) lines.push(`  Canary: ${listed(canaries)}`);
   if (left.length > 0) lines.push(`  Leaves out ${counted(left.length, 'node')}.`);
+  if (rollout.delay !== undefined) lines.push(`  ${describeDelay(rollout.delay)}`);
   return lines;
+}
+
+function describeDelay({ minutes, costliest }: RolloutDelay): string {
+  const total = `All budgets and waits for pods together add ${formatAsDuration(minutes)}.`;
+  if (costliest === undefined) return total;
+
+  const { kind, name } = costliest;
+  const subject = kind === 'Pod' ? `the wait for pod ${name}` : `${kind} ${name}`;
+  const sentence = `Costs most time: ${subject}, which adds ${formatAsDuration(costliest.minutes)}.`;
+  return costliest.minutes < minutes ? `${sentence} ${total}` : sentence;
 }
 
 const formatAsDuration: MinutesFormat = (minutes) => durationText(minutes * millisecondsPerMinute);

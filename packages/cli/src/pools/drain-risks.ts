@@ -61,19 +61,10 @@ export function findDrainRisks(
   onNote?: (note: string) => void,
 ): readonly DrainRisk[] {
   const { nodes, pods = [], budgets = [], volumes = [] } = objects;
-  const version = call.flags['kubernetes-version'] ?? newestKubelet(nodes);
-  // If no node declares a feature, the mechanism is off and the scheduler ignores what pods need.
-  const usesDeclaredFeatures = nodes.some(
-    ({ status }) => (status?.declaredFeatures?.length ?? 0) > 0,
-  );
-
   const errorsByPod = new Map<Input<Pod>, string>();
-  function requiredFeatures(pod: Input<Pod>): readonly string[] {
-    const required = requiredForScheduling(pod, version);
-    if (required.ok) return required.value;
-    errorsByPod.set(pod, required.error.detail);
-    return [];
-  }
+  const requiredFeatures = createFeatureReader(call, nodes, (pod, error) =>
+    errorsByPod.set(pod, error),
+  );
 
   // The names may include nodes that a rollout has lost.
   const existingNames = new Set(nodes.map(({ metadata }) => metadata?.name));
@@ -86,7 +77,7 @@ export function findDrainRisks(
       drainTimeoutMilliseconds: policy?.machineLimitMilliseconds,
       onNote,
       now: nowOf(call),
-      ...(usesDeclaredFeatures && { requiredFeatures }),
+      requiredFeatures,
     },
   );
 
@@ -98,6 +89,24 @@ export function findDrainRisks(
     );
   }
   return risks;
+}
+
+/** Returns a function that lists the declared features that a pod needs, unless none count. */
+export function createFeatureReader(
+  { flags }: Pick<Call, 'flags'>,
+  nodes: NodeObjects['nodes'],
+  onError?: (pod: Input<Pod>, detail: string) => void,
+): DrainCheckOptions['requiredFeatures'] {
+  // If no node declares a feature, the mechanism is off and the scheduler ignores what pods need.
+  if (!nodes.some(({ status }) => (status?.declaredFeatures?.length ?? 0) > 0)) return undefined;
+
+  const version = flags['kubernetes-version'] ?? newestKubelet(nodes);
+  return (pod) => {
+    const required = requiredForScheduling(pod, version);
+    if (required.ok) return required.value;
+    onError?.(pod, required.error.detail);
+    return [];
+  };
 }
 
 /** The order of the keys is that of the output: the most serious effect comes first. */

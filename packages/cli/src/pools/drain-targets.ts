@@ -17,7 +17,7 @@ import type { Pool, PoolMember } from './pool.js';
 export interface DrainTarget extends DrainRules {
   readonly node: string;
   /** Undefined for a node that is in no in-place pool. */
-  readonly pool: string | undefined;
+  readonly pool: Pool | undefined;
   readonly needsUpdate: boolean;
 }
 
@@ -40,7 +40,7 @@ export function selectDrainTargets(
   const inPools = byPool.flat();
   const outsidePools = targetsOutsidePools(loaded, inPools, policy);
 
-  const inWantedPools = byPool.flatMap(dueForUpdate).filter(({ pool }) => isWanted(pool));
+  const inWantedPools = byPool.flatMap(dueForUpdate).filter(({ pool }) => isWanted(pool?.name));
   if (!isNodeArgument(call) && inWantedPools.length > 0) {
     if (subject === undefined && outsidePools.length > 0) {
       writeLine(
@@ -65,7 +65,7 @@ function targetsInPool(
   const isConducted = pool.mayBeConducted && isBeingRolled(objects, pool.name);
   return pool.members().map((member) => ({
     node: member.name,
-    pool: pool.name,
+    pool,
     needsUpdate: needsUpdate(member),
     ...drainRulesOf(member, policy, isConducted),
     ...(member.marks.selected && !selectedNodesWait(pool) && { podHolds: 'none' }),
@@ -107,7 +107,7 @@ function noTargetsProblem(
   allNodes: readonly DrainTarget[],
 ): Problem {
   const [subject] = call.positionals;
-  const knownNames = allNodes.flatMap(({ pool, node }) => [pool ?? node, node]);
+  const knownNames = allNodes.flatMap(({ pool, node }) => [pool?.name ?? node, node]);
   const help = pools.length > 0 ? availablePoolsHelp(pools) : noNodesHelp(call);
   return new Problem('POOL_UNKNOWN', {
     where: subject ?? 'kubectl inplace drain-check',

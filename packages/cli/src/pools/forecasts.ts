@@ -6,6 +6,7 @@ import type {
   PoolPolicy,
   RolloutAssumptions,
 } from '@gardener-inplace/rollout';
+import type { RoomForecast } from '@gardener-inplace/rollout/internal';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
 import { addAdviceToForecast } from '../output/advice.js';
@@ -14,6 +15,7 @@ import type { LoadedPools } from './cluster-objects.js';
 import { drainRulesOf, findDrainRisks } from './drain-risks.js';
 import { adviceFor } from './pool-advice.js';
 import type { Pool } from './pool.js';
+import { findRoom } from './room.js';
 
 /** A pool with its forecast, as JSON shows it. */
 export interface SimulatedPool extends Pick<PoolForecast, 'isConducted' | 'policy' | 'rollout'> {
@@ -22,6 +24,8 @@ export interface SimulatedPool extends Pick<PoolForecast, 'isConducted' | 'polic
   readonly pool: string;
   /** The drain risks of the nodes that still need the update. */
   readonly risks: readonly DrainRisk[];
+  /** How many of those nodes the cluster can spare. Absent if there are none. */
+  readonly room?: RoomForecast;
 }
 
 const caveatNotes: Readonly<Record<PoolForecast['caveats'][number], (pool: string) => string>> = {
@@ -52,6 +56,7 @@ export function forecastPools(
     ...(call.flags.policy === undefined ? { changes: userPolicy } : { policy: userPolicy }),
     assumeConductor: call.positionals.length > 0,
     pods: loaded.objects.pods,
+    explainsDelay: true,
   };
   return loaded.pools.map((pool) => simulatePool(call, loaded, pool, options));
 }
@@ -66,7 +71,7 @@ function simulatePool(
   const { isConducted, policy, rollout } = forecast;
   printCaveats(call, pool.name, forecast);
 
-  const risks = findPendingRisks(call, loaded, pool, forecast);
+  const drains = checkPendingDrains(call, loaded, pool, forecast);
   const advice = adviceFor(call, loaded, pool, () => pool.report({}, rollout.now).report);
   return {
     namespace: pool.namespace,
@@ -74,7 +79,7 @@ function simulatePool(
     isConducted,
     policy: redactActions(policy),
     rollout: addAdviceToForecast(rollout, advice),
-    risks,
+    ...drains,
   };
 }
 
@@ -88,16 +93,26 @@ function printCaveats({ stderr }: Call, pool: string, forecast: PoolForecast): v
   }
 }
 
-function findPendingRisks(
+function checkPendingDrains(
   call: Call,
   { objects }: LoadedPools,
   pool: Pool,
   { policy, rollout, isConducted }: PoolForecast,
-): readonly DrainRisk[] {
+): Pick<SimulatedPool, 'risks' | 'room'> {
   const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
-  const [member] = pool.members();
-  if (pending.length === 0 || member === undefined) return [];
-  return findDrainRisks(call, objects, pending, drainRulesOf(member, policy, isConducted));
+  const members = pool.members();
+  const [member] = members;
+  if (pending.length === 0 || member === undefined) return { risks: [] };
+
+  return {
+    risks: findDrainRisks(call, objects, pending, drainRulesOf(member, policy, isConducted)),
+    room: findRoom(call, objects, {
+      members: members.map(({ name }) => name),
+      pending,
+      policy,
+      limit: pool.waveLimit(policy, isConducted),
+    }),
+  };
 }
 
 /**

@@ -14,7 +14,7 @@ import type {
   Timeline,
   Write,
 } from '@gardener-inplace/rollout';
-import type { drainPolicyForMachine } from '@gardener-inplace/rollout/internal';
+import type { drainPolicyForMachine, WaveLimit } from '@gardener-inplace/rollout/internal';
 import type { Call, PoolKind } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 
@@ -50,6 +50,12 @@ export interface Pool {
   /** Returns the timeline of the pool's rollout. */
   history(policy: PoolPolicy, now: string): Timeline;
   forecast(call: Call, options: ForecastPoolOptions): PoolForecast;
+  /**
+   * Returns how many nodes may be away at once under this policy. Undefined if that is unknown.
+   *
+   * @param isConducted whether `roll` selects the nodes
+   */
+  waveLimit(policy: PoolPolicy, isConducted: boolean): WaveLimit | undefined;
   /** Returns what a controller would do now. Absent if the machines are not visible. */
   plan?(call: Call, policy: PoolPolicy, now: string): PoolPlan;
   /** Returns the objects to change for a pause. Absent if the machines are not visible. */

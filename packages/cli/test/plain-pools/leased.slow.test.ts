@@ -58,6 +58,38 @@ afterEach(async () => {
   await landscape.stop();
 });
 
+it.each(['drain-check', 'simulate'])(
+  "%s compares the limit in a pool's Lease with the room",
+  async (command) => {
+    await roll(() => true, { policy: { maxUnavailable: 2 } });
+    const { store } = landscape.cluster;
+    for (const name of ['m1', 'm2']) {
+      const node = landscape.node(name);
+      store.put(resources.nodes, {
+        ...node,
+        status: { ...node.status, allocatable: { cpu: '2' } },
+      });
+    }
+    const owner = {
+      apiVersion: 'apps/v1',
+      kind: 'ReplicaSet',
+      name: 'web',
+      uid: 'web',
+      controller: true,
+    };
+    store.put(resources.pods, {
+      metadata: { namespace, name: 'web', ownerReferences: [owner] },
+      spec: {
+        nodeName: 'm1',
+        containers: [{ name: 'web', resources: { requests: { cpu: '1' } } }],
+      },
+    });
+
+    const { stdout } = await run(`${command} metal`);
+    expect(stdout).toContain('maxUnavailable (2) lets 2 nodes be away at once, but only 1');
+  },
+);
+
 describe('a pool under runNodeRollout with a failed node', () => {
   const untilReady = (options = {}) =>
     roll(({ decisions }) => decisions.length === 0 && phaseOf('m1') === 'Ready', options);

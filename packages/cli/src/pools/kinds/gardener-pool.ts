@@ -4,9 +4,11 @@ import {
   forecastPool,
   type NamedPool,
   type NodePool,
+  type PoolPolicy,
   rolloutHistory,
   setAsideWrite,
 } from '@gardener-inplace/rollout';
+import { type WaveLimit, waveLimitOfPolicy } from '@gardener-inplace/rollout/internal';
 import { policyUnlessEmpty, requireGardenerPolicy } from '../../files/read-policy.js';
 import type { ClusterObjects } from '../cluster-objects.js';
 import { conductorFacts, findUnfinishedRollout } from '../conductor-state.js';
@@ -43,6 +45,19 @@ export function gardenerPoolMethods(
       }),
     setAside: (name, decision, options) => setAsideWrite(source, name, decision, options),
   };
+}
+
+/** Gardener has no limit for a manual pool, so only a conductor or a policy can give it one. */
+export function manualWaveLimit(
+  policy: PoolPolicy,
+  size: number,
+  isConducted: boolean,
+): WaveLimit | undefined {
+  if (isConducted || policy.maxUnavailable !== undefined) {
+    return waveLimitOfPolicy(policy, size, 'conductor');
+  }
+  const hasLimit = policy.manualMaximumParallel !== undefined;
+  return hasLimit ? waveLimitOfPolicy(policy, size, 'user') : undefined;
 }
 
 /** Returns a doubt if the user may not read the Leases of conductors. */

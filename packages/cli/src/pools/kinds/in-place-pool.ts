@@ -20,6 +20,7 @@ import {
   setAsideWrite,
   type Write,
 } from '@gardener-inplace/rollout';
+import { waveLimitOfPolicy } from '@gardener-inplace/rollout/internal';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import type { Call } from '../../command-line/command.js';
 import { policyUnlessEmpty } from '../../files/read-policy.js';
@@ -57,6 +58,8 @@ export function buildInPlacePool(stored: InPlacePool, objects: ClusterObjects): 
       printWarnings(call, snapshotWith(options.policy), absence);
       return forecastAfterPredecessors(call, stored, objects, options);
     },
+    waveLimit: (policy) =>
+      waveLimitOfPolicy(policy, pool.members().length, pool.isAuto ? 'controller' : 'user'),
     plan: (call, policy, now) => buildPlan(call, snapshotWith(policy), absence, now),
     pause: () => ({ store: 'target', resource: resources.inPlacePools, objects: [stored] }),
     setAside: (name, decision, options) => setAsideWrite(snapshotWith(), name, decision, options),
@@ -190,9 +193,11 @@ function forecastAfterPredecessors(
   options: ForecastPoolOptions,
 ): PoolForecast {
   const isForAllPools = call.positionals.length === 0;
-  const predecessorOptions = isForAllPools
-    ? options
-    : { ...options, policy: undefined, changes: undefined };
+  const predecessorOptions = {
+    ...options,
+    ...(!isForAllPools && { policy: undefined, changes: undefined }),
+    explainsDelay: false,
+  };
   // The end of each pool's rollout in milliseconds, or Infinity if it has none.
   const endTimes = new Map<string, number>();
 

@@ -18,7 +18,12 @@ import {
   type Timeline,
   type Write,
 } from '@gardener-inplace/rollout';
-import { type OpenCall, passReadingOn, withSilentCalls } from '@gardener-inplace/rollout/internal';
+import {
+  type OpenCall,
+  passReadingOn,
+  waveLimitOfPolicy,
+  withSilentCalls,
+} from '@gardener-inplace/rollout/internal';
 import type { LeasedPool } from '@gardener-inplace/rollout/nodes';
 import { policyUnlessEmpty } from '../../files/read-policy.js';
 import { summarizePlan } from '../../output/pool-report.js';
@@ -65,6 +70,8 @@ export function buildLeasedPool(source: LeasedSource, objects: ClusterObjects): 
     history: (policy, now) => buildHistory(state, effectivePolicy(source, policy), now),
     forecast: (_call, forecastOptions) =>
       forecastPool({ ...snapshot, policy: source.policy, options }, forecastOptions),
+    waveLimit: (policy) =>
+      waveLimitOfPolicy(policy, source.nodes.length, pool.isAuto ? 'controller' : 'user'),
     plan: (_call, policy, now) =>
       planNodes(snapshot, effectivePolicy(source, policy), now, options),
     pause: () => describePause(source),

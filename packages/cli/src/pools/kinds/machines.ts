@@ -20,6 +20,7 @@ import {
   readOnce,
   recordHolder,
   viewPool,
+  waveLimitOfMachines,
 } from '@gardener-inplace/rollout/internal';
 import { policyUnlessEmpty, requireGardenerPolicy } from '../../files/read-policy.js';
 import { limitLines } from '../../output/pool-lines.js';
@@ -27,7 +28,7 @@ import { withConfiguredTarget } from '../../output/versions.js';
 import type { ClusterObjects } from '../cluster-objects.js';
 import { conductorFacts, isBeingRolled } from '../conductor-state.js';
 import type { Absence, Doubt, Pause, Pool, PoolFigures, PoolMember } from '../pool.js';
-import { findLeaseDoubt, gardenerPoolMethods } from './gardener-pool.js';
+import { findLeaseDoubt, gardenerPoolMethods, manualWaveLimit } from './gardener-pool.js';
 
 const noActiveController: Absence = { summary: 'no controller is active' };
 
@@ -52,6 +53,10 @@ export function buildMachinePool(source: NamedPool, objects: ClusterObjects): Po
     unknowns: () => [],
     report: (policy, now) =>
       buildFigures(source, view, objects, requireGardenerPolicy(policy), now),
+    waveLimit: (policy, isConducted) =>
+      isAuto
+        ? waveLimitOfMachines(view, policy)
+        : manualWaveLimit(policy, pool.members().length, isConducted),
     plan: (_call, policy, now) => ({
       decisions: planPool(snapshot, requireGardenerPolicy(policy), now),
       leader: snapshot.leader,

@@ -11,7 +11,7 @@ import { holdsMayBeIgnored } from '../automatic-pools.js';
 import type { ClusterObjects } from '../cluster-objects.js';
 import { conductorFacts, findUnfinishedRollout, isBeingRolled } from '../conductor-state.js';
 import type { Pool, PoolFigures, PoolMember } from '../pool.js';
-import { findLeaseDoubt, gardenerPoolMethods } from './gardener-pool.js';
+import { findLeaseDoubt, gardenerPoolMethods, manualWaveLimit } from './gardener-pool.js';
 import { uncheckedPodNotes } from './unchecked-pods.js';
 
 /** What a command has to assume about a pool that has no conductor either. */
@@ -32,6 +32,7 @@ export function buildPoolFromNodes(source: NodePool, objects: ClusterObjects): P
     ...gardenerPoolMethods(source, objects),
     members: () => listMembers(pool, source),
     unknowns: (call) => listUnknowns(call, pool, source, objects),
+    waveLimit: (policy, isConducted) => manualWaveLimit(policy, source.members.length, isConducted),
     report: (policy, now) => buildFigures(source, objects, requireGardenerPolicy(policy), now),
   };
   return pool;
