@@ -60,8 +60,9 @@ export async function execute(call: Call): Promise<number> {
       'note: nodes do not show the drain timeout; set drainTimeout and onDrainTimeout: force with --policy to check grace periods against it',
     );
   }
-  const check = checkDrains(call, loaded, targets);
+  // The room comes first, so that its garbage does not add to the peak of the drains' memory.
   const room = checkRoom(call, loaded, targets, policy);
+  const check = checkDrains(call, loaded, targets);
 
   const { risks, affectedNodes, notes } = check;
   print(call, {

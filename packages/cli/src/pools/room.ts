@@ -61,8 +61,9 @@ export function formatRoom(
   if (room.maxUnavailable === undefined) {
     lines.push('  No maxUnavailable is known; to check one, pass it with --policy.');
   }
-  if (tiedPods > 0)
+  if (tiedPods > 0) {
     lines.push(`  Leaves out ${counted(tiedPods, 'pod')} that can run on only one node.`);
+  }
   if (warning === undefined) return lines;
   return [...lines, `  ${warning.code}: ${warning.detail}`, `  help: ${warning.help}`];
 }

@@ -248,6 +248,8 @@ describe('with nodes alone', () => {
         '  lab/notebook on gpu-3 has no controller, so it is not recreated after eviction',
         '  help: save its work, or run it from a Deployment, StatefulSet or Job',
         '',
+        'Room for pool gpu: unknown, because no node shows status.allocatable.',
+        '',
         'note: not considered: the size of 4 nodes without a readable status.allocatable',
         'note: not considered: an autoscaler',
         'Checked 3 nodes. 1 pod on 1 node affected.',

@@ -148,8 +148,8 @@ function describeExcess(room: SpareNodes, { total, byZone }: LargestWave): strin
   if (total > room.spare && room.shortage !== undefined) return phrase(total, '', room);
   for (const each of room.zones) {
     const away = byZone.get(each.zone) ?? 0;
-    if (away > each.spare)
-      return phrase(away, each.zone ? ` in zone ${each.zone}` : ' without a zone', each);
+    const place = each.zone ? ` in zone ${each.zone}` : ' without a zone';
+    if (away > each.spare) return phrase(away, place, each);
   }
   return undefined;
 }
