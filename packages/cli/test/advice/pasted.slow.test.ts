@@ -81,6 +81,11 @@ const newerKubelet = (name: string) =>
 const restartPolicyRules = [
   { action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } },
 ];
+const evictablePod = putPod(
+  'os-1',
+  {},
+  { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' },
+);
 const needsFeature = putPod('os-1', { restartPolicy: 'Never', restartPolicyRules });
 const managerLeads = putLease(namespace, 'machine-controller-manager', renewed('11:59:58'));
 const providerRuns = putLease(namespace, 'machine-controller', renewed('11:59:58'));
@@ -185,8 +190,8 @@ const cases: Readonly<
   cancelDrain: [
     [inDrain, 'hold os-1', 'hold os-1 --cancel-drain'],
     [inDrain, 'explain os-1', 'hold os-1 --cancel-drain'],
-    [after(inDrain, putPod('os-1'), closedBudget), 'status', 'hold os-1 --cancel-drain'],
-    [after(inDrain, putPod('os-1'), closedBudget), 'explain os', 'hold os-1 --cancel-drain'],
+    [after(inDrain, evictablePod, closedBudget), 'status', 'hold os-1 --cancel-drain'],
+    [after(inDrain, evictablePod, closedBudget), 'explain os', 'hold os-1 --cancel-drain'],
   ],
   releaseFailed: [[after(inPlace({}, 1), poolDeleted), 'status', 'release os-1 --failed']],
   select: [

@@ -246,10 +246,10 @@ export const renewed = (time: string) => ({
 });
 
 export const putPod =
-  (nodeName: string, container: object = {}) =>
+  (nodeName: string, container: object = {}, annotations: object = {}) =>
   (landscape: Landscape) =>
     landscape.cluster.store.put(resources.pods, {
-      metadata: { namespace: 'lab', name: `on-${nodeName}` },
+      metadata: { namespace: 'lab', name: `on-${nodeName}`, annotations },
       spec: { nodeName, containers: [{ name: 'app', image: 'app', ...container }] },
       status: { phase: 'Running' },
     } as never);

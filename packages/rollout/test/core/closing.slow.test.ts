@@ -7,7 +7,7 @@ import { manualStrategy } from '../stories/kinds.js';
 import { first, second, third } from '../stories/world.js';
 import { pod, poolBeforeUpdate } from '../support/pool-builder.js';
 import { drive } from '../support/pool-driver.js';
-import { drivers, job, marked, poolWith, wavesOf } from './jobs.js';
+import { drivers, job, marked, poolWith, wavesOf, withLaterJobs } from './jobs.js';
 
 const notReady = (status = 'False') => ({ status: { conditions: [{ type: 'Ready', status }] } });
 const closesNode = (write: Write): boolean =>
@@ -73,7 +73,7 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
   });
 
   it('has a timeout of its own, which counts towards no deadline of the update', () => {
-    const pool = busy(2, { drainTimeout: '30m' });
+    const pool = withLaterJobs(busy(2, { drainTimeout: '30m' }));
     expect([pool.stateAfter(0), pool.stateAfter(179), pool.stateAfter(1)]).toEqual([
       'closed 1',
       'closed 1',
@@ -124,7 +124,7 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
   });
 
   it('is opened by a hold, and gets a new timeout afterwards', () => {
-    const pool = busy(1);
+    const pool = withLaterJobs(busy(1));
     expect([pool.stateAfter(0), pool.change(first, holdPatch({})).stateAfter(170)]).toEqual([
       'closed 1',
       '',
@@ -219,7 +219,7 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
   it('gets its whole timeout if the process died before it was closed', () => {
     const pool = busy(1);
     pool.admits = (write) => !closesNode(write);
-    expect(pool.stateAfter(0)).toBe('');
+    expect(withLaterJobs(pool).stateAfter(0)).toBe('');
     Object.assign(pool, { admits: () => true, isAfterGap: true });
     expect([pool.stateAfter(600), pool.stateAfter(179), pool.stateAfter(1)]).toEqual([
       'closed 1',
@@ -300,7 +300,7 @@ describe('a conductor', () => {
   });
 
   it('that stops opens its node, which then gets a new timeout', () => {
-    const pool = poolWith('manual', 1, [job(1)], oneHour);
+    const pool = withLaterJobs(poolWith('manual', 1, [job(1)], oneHour));
     pool.stateAfter(0);
     pool.send(withdrawalWrites(pool.snapshot()));
     expect([pool.state(), withdrawalWrites(pool.snapshot())]).toEqual(['', []]);
@@ -316,7 +316,7 @@ it.each(['machines', 'manual'] as const)(
   'the forecast (%s) gives each closed node the rest of its own timeout',
   (driver) => {
     const pool = poolWith(driver, 3, [job(1), job(2), job(3)], { ...oneHour, maxUnavailable: 2 });
-    pool.change(first, holdPatch({})).stateAfter(0);
+    withLaterJobs(pool.change(first, holdPatch({})));
     pool.change(first, holdPatch(undefined)).stateAfter(20);
     expect(wavesOf(pool)).toEqual([
       { afterMinutes: 40, nodes: ['node-02', 'node-03'] },

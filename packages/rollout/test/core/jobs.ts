@@ -4,6 +4,7 @@ import { planRollout } from '../../src/drivers/machines/forecast.js';
 import type { PoolPolicy } from '../../src/index.js';
 import { Conducted, Controlled } from '../stories/gardener-pools.js';
 import { Plain } from '../stories/plain-pools.js';
+import type { Rollout } from '../stories/world.js';
 import { pod } from '../support/pool-builder.js';
 
 const classes = { machines: Controlled, manual: Conducted, nodes: Plain };
@@ -21,6 +22,19 @@ export const poolWith = <D extends Driver>(
 export const marked = { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } };
 export const job = (on: number): Pod =>
   pod(`job-${on}`, `node-0${on}`, { metadata: marked, spec: { restartPolicy: 'Never' } });
+
+/**
+ * Lets the pool begin, and then replaces its jobs with later ones, which share no timeout. Each
+ * counts from when its node is closed.
+ */
+export function withLaterJobs<P extends Rollout>(pool: P): P {
+  pool.after(0);
+  pool.pods = pool.pods.map((each) => ({
+    ...each,
+    metadata: { ...each.metadata, uid: `later-${each.metadata?.uid}` },
+  }));
+  return pool;
+}
 
 export function wavesOf(pool: Conducted | Controlled) {
   const given = [pool.policy, { now: pool.time(), minutesPerNode: 10 }] as const;

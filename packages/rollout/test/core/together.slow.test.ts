@@ -4,7 +4,7 @@ import { stagingOf } from '@gardener-inplace/node-state/agent';
 import { holdPatch, type PoolPolicy } from '../../src/index.js';
 import { first } from '../stories/world.js';
 import { pod } from '../support/pool-builder.js';
-import { drivers, job, poolWith, wavesOf } from './jobs.js';
+import { drivers, job, poolWith, wavesOf, withLaterJobs } from './jobs.js';
 
 // Closed nodes, windows, staging, checks and hooks in one rollout.
 
@@ -75,7 +75,7 @@ describe.each(drivers)('features together (%s)', (driver) => {
   );
 
   it('a closed node that misses the window leaves its slot to one that fits', () => {
-    const pool = poolOf(2, [slow(job(1), 90), job(2)], { window });
+    const pool = withLaterJobs(poolOf(2, [slow(job(1), 90), job(2)], { window }));
     expect([pool.stateAfter(0), pool.stateAfter(30), pool.stateAfter(30)]).toEqual([
       'closed 1',
       'closed 2',
@@ -138,7 +138,7 @@ describe.each(drivers)('features together (%s)', (driver) => {
     const pool = poolOf(2, [job(1), job(2)], { checks });
     pool.isCheckOpen = false;
     expect([
-      pool.stateAfter(0),
+      withLaterJobs(pool).stateAfter(0),
       pool.stateAfter(40),
       pool.change(first, holdPatch({})).stateAfter(0),
     ]).toEqual(['closed 1', 'closed 1', 'closed 2']);

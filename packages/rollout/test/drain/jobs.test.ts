@@ -37,15 +37,6 @@ describe.each<[string, (pod: Pod) => Pod]>([
       { nodeNames, now },
     ).filter((risk) => risk.kind === kind);
 
-  it.each([
-    [{}, 'the annotation inplace.gardener.cloud/do-not-disturb=true'],
-    [{ 'inplace.gardener.cloud/do-not-disturb': 'true' }, 'hold the node'],
-  ])('advises a job with the annotations %j: %s', (annotations, advice) => {
-    expect(
-      check('RUNNING_JOB', [worker('a', 'Job', 'etl', { metadata: { annotations } })])[0]?.help,
-    ).toContain(advice);
-  });
-
   const jobSet = labelled({ 'jobset.sigs.k8s.io/jobset-name': 'llm' });
   const mpi = labelled({ 'training.kubeflow.org/job-name': 'mpi' });
   const group = (index: string) =>
@@ -244,7 +235,7 @@ describe('the risk of a running job', () => {
       risk: { detail: expect.stringMatching(/with 1 device claim$/) },
     },
     {
-      rule: 'advises the annotation until every pod has it',
+      rule: 'advises the annotation where that would let the job finish',
       pods: [worker('a', 'Job', 'etl', annotated), worker('a', 'Job', 'etl')],
       risk: { help: expect.stringContaining('the annotation') },
     },
@@ -256,7 +247,7 @@ describe('the risk of a running job', () => {
   ])('$rule', ({ pods, risk }) => {
     const risks = findJobRisks(listJobs(pods), {
       isInterrupted: ({ spec }) => spec?.nodeName === 'a',
-      wouldMarkHelp: ({ metadata }) => metadata?.annotations === undefined,
+      wouldMarkHelp: () => true,
       now,
     });
     expect(risks).toMatchObject([risk]);

@@ -167,7 +167,10 @@ export const heldNodes: readonly Story[] = [
   {
     title: 'no node waits for a pod that only serves it',
     steps: [
-      [podsOn(allNodes, 'none', { ownerReferences: [] }, { priority: 2_000_001_000 }), '1 2 3 → done'],
+      [
+        podsOn(allNodes, 'none', { ownerReferences: [] }, { priority: 2_000_001_000 }),
+        '1 2 3 → done',
+      ],
     ],
   },
   {
@@ -198,7 +201,10 @@ export const heldNodes: readonly Story[] = [
     title: 'young ones are not',
     steps: [
       [
-        podsOn(allNodes, 'none', { ownerReferences: [], creationTimestamp: '2026-11-30T11:00:00Z' }),
+        podsOn(allNodes, 'none', {
+          ownerReferences: [],
+          creationTimestamp: '2026-11-30T11:00:00Z',
+        }),
         '→ waiting: 1 HELD_BY_POD',
         { markedPods: '1 2 3 → done', foreignMarks: '1 2 3 → done' },
       ],

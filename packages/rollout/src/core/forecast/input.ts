@@ -234,7 +234,8 @@ function describeRunningDrain(
 ): ForecastFacts {
   const draining = { stage: 'draining', since } as const;
   const { onDrainTimeout } = rollout.policy;
-  if (onDrainTimeout === 'force' || isDrainLeftToMachineController(rollout, member)) return draining;
+  const endsByForce = onDrainTimeout === 'force' || isDrainLeftToMachineController(rollout, member);
+  if (endsByForce) return draining;
 
   const obstacle = findEndlessWait(listSkippedHolds(rollout, member));
   if (obstacle === undefined) return draining;

@@ -8,7 +8,6 @@
 // 4. `preferTrialNodes` moves some of the remaining nodes ahead (`trialNodes`), and excludes none.
 //
 // So a node may be picked if no gate has taken it out, and `restrictedTo` is unset or includes it.
-import type { Node } from '@gardener-inplace/api';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';

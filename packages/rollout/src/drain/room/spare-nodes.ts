@@ -3,8 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/internal';
 import { compareStrings, controllerOf, podName, zoneOf } from '../../objects/helpers.js';
-import { selectedPods } from '../../policy/pod-selector.js';
-import { staysBecause, toleratesCordon } from '../pods.js';
+import { selectedPods, staysBecause, toleratesCordon } from '../pods.js';
 import type { ClusterModel } from './cluster-model.js';
 import { type Demand, Demands } from './demands.js';
 import { maximumSteps } from './effort.js';

@@ -17,7 +17,10 @@ const decide = (pool: PoolTraits) => decideStarts(poolContext(pool));
 
 const updated = member('a', 'done');
 const waiting = member('z', 'waiting');
-const selectedByUser = member('u', 'waiting', { labels: selected, facts: { selection: 'by-user' } });
+const selectedByUser = member('u', 'waiting', {
+  labels: selected,
+  facts: { selection: 'by-user' },
+});
 const inZone = (name: string, zone: string) =>
   member(name, 'waiting', { labels: { [marks.zone]: zone } });
 

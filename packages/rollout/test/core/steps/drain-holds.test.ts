@@ -44,7 +44,13 @@ const stateOf = (pool: Rollout) => ({
   isDrained: pool.drained().includes(first),
 });
 
-const drainingKinds = ['Machines', 'conductor', 'planNodes', 'InPlacePool', 'manual InPlacePool'] as const;
+const drainingKinds = [
+  'Machines',
+  'conductor',
+  'planNodes',
+  'InPlacePool',
+  'manual InPlacePool',
+] as const;
 
 describe.each(drainingKinds)('a drain (%s)', (kind) => {
   it.each([
@@ -161,13 +167,16 @@ describe('a drain skips no pod', () => {
     expect(stateOf(pool)).toEqual({ pods: [], isDrained: true });
   });
 
-  it.each(['Machines', 'planNodes', 'InPlacePool'] as const)('on a half-updated node (%s)', (kind) => {
-    const pool = boundLate(kind, []);
-    pool.fail(first).after(1);
-    pool.pods = [job];
-    pool.retry(first).after(1);
-    expect(stateOf(pool)).toEqual({ pods: [], isDrained: true });
-  });
+  it.each(['Machines', 'planNodes', 'InPlacePool'] as const)(
+    'on a half-updated node (%s)',
+    (kind) => {
+      const pool = boundLate(kind, []);
+      pool.fail(first).after(1);
+      pool.pods = [job];
+      pool.retry(first).after(1);
+      expect(stateOf(pool)).toEqual({ pods: [], isDrained: true });
+    },
+  );
 
   it('on a node that is out of service', () => {
     const pool = boundLate('planNodes', [job]);
