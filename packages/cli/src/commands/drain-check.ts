@@ -18,6 +18,7 @@ import { withoutSameNamedPools } from '../pools/find-pool.js';
 import { manualWaveLimit } from '../pools/kinds/gardener-pool.js';
 import { loadObjects, noteMissingVolumes } from '../pools/load-pools.js';
 import { findRoom, formatRoom } from '../pools/room.js';
+import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 
 type Effects = readonly DrainRisk['effect'][];
@@ -54,7 +55,10 @@ export async function execute(call: Call): Promise<number> {
   const targets = selectDrainTargets(call, loaded, policy);
   noteMissingVolumes(call, loaded);
   requirePods(call, loaded);
-  if (targets.some((target) => target.policy === undefined)) {
+  const withoutPolicy = new Set(
+    targets.filter((target) => target.policy === undefined).map(({ pool }) => pool),
+  );
+  if (![...withoutPolicy].every(showsItsPolicy)) {
     writeLine(
       call.stderr,
       'note: nodes do not show the drain timeout; set drainTimeout and onDrainTimeout: force with --policy to check grace periods against it',
@@ -64,7 +68,9 @@ export async function execute(call: Call): Promise<number> {
   const room = checkRoom(call, loaded, targets, policy);
   const check = checkDrains(call, loaded, targets);
 
-  const { risks, affectedNodes, notes } = check;
+  const { risks, affectedNodes } = check;
+  const invalidPools = [...withoutPolicy].filter(showsItsPolicy);
+  const notes = [...invalidPools.map(describeInvalidPolicy), ...check.notes];
   print(call, {
     data: { nodes: nodeNamesOf(targets), risks, notes, room },
     blocks: ({ isWide }) => [
@@ -77,6 +83,12 @@ export async function execute(call: Call): Promise<number> {
 
   return risks.some(({ effect }) => failingEffects.includes(effect)) ? 1 : 0;
 }
+
+/** The nodes of such a pool lack a policy only if that is invalid. */
+const showsItsPolicy = (pool: Pool | undefined): pool is Pool => pool?.kind === 'inplacepool';
+
+const describeInvalidPolicy = ({ name }: Pool): string =>
+  `the policy of pool ${name} is invalid, so no update starts, and the default policy was checked instead; explain names the error`;
 
 function parseFailOn({ flags: { 'fail-on': failOn = 'blocks' } }: Call): Effects {
   const effects = effectsByFailOn.get(failOn);

@@ -159,7 +159,7 @@ function describeDelay({ minutes, costliest }: RolloutDelay): string {
 
   const { kind, name } = costliest;
   const subject = kind === 'Pod' ? `the wait for pod ${name}` : `${kind} ${name}`;
-  const sentence = `Costs most time: ${subject}, which adds ${formatAsDuration(costliest.minutes)}.`;
+  const sentence = `Costs most time: ${subject}, which by itself adds ${formatAsDuration(costliest.minutes)}.`;
   return costliest.minutes < minutes ? `${sentence} ${total}` : sentence;
 }
 

@@ -46,9 +46,18 @@ describe.each(['drain-check', 'simulate'])('%s says of a pod without a controlle
     ['under roll with a limit', [node, leaseOfRoll({ podHoldTimeout: '1h' })], isLost],
     ['in an InPlacePool', [plainNode, inPlacePool({})], waits],
     ['in one with a limit', [plainNode, inPlacePool({ policy: { podHoldTimeout: '1h' } })], isLost],
-    ['in a manual one', [plainNode, inPlacePool({ orchestrationType: 'Manual' })], isLost],
+    ['in a manual one', [plainNode, inPlacePool({ orchestrationType: 'Manual' })], waits],
   ])('what happens to it %s', async (__, objects, finding) => {
     const { stdout } = await withFiles(command, 'gpu', '-f', [...objects, barePod]);
     expect(stdout).toContain(finding);
   });
+});
+
+it.each([
+  ['podHoldSelecter', true],
+  ['podHoldSelector', false],
+])('drain-check says whether a policy with the key %s is invalid', async (key, isInvalid) => {
+  const objects = [plainNode, inPlacePool({ policy: { [key]: 'app=ci' } }), barePod];
+  const { stdout } = await withFiles('drain-check', 'gpu', '-f', objects);
+  expect(stdout.includes('the policy of pool gpu is invalid')).toBe(isInvalid);
 });

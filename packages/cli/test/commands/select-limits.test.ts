@@ -64,10 +64,16 @@ describe('a manual InPlacePool', () => {
     expect((await run('explain hand-1')).stdout).toContain('TWO_ETCD_MEMBERS');
   });
 
-  it.each([1, 3])('lets all of %i etcd members be selected without a note', async (members) => {
-    await start({}, members);
-    expect(await run('select --all --yes')).toMatchObject({ code: 0, stderr: '' });
-  });
+  it.each([1, 3])(
+    'lets all of %i etcd members be selected, and notes only the wait for pods',
+    async (members) => {
+      await start({}, members);
+      expect(await run('select --all --yes')).toMatchObject({
+        code: 0,
+        stderr: expect.stringMatching(/^note: .* may start much later, .*safe-to-evict=true\n$/),
+      });
+    },
+  );
 });
 
 describe("a Shoot's pool that Gardener may drain", () => {

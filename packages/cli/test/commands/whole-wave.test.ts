@@ -173,7 +173,7 @@ describe('simulate, on what costs most time', () => {
   }
 
   const costs = (subject: string, time: string) =>
-    `Costs most time: ${subject}, which adds ${time}.`;
+    `Costs most time: ${subject}, which by itself adds ${time}.`;
   const database = costs('PodDisruptionBudget shop/db', '40m');
 
   it.each<[string, readonly object[], string | undefined]>([

@@ -15,7 +15,7 @@ import {
   type ReplacementOutlook,
 } from './deadlocks.js';
 import { isRookOsdBudget } from './operators.js';
-import { selectedPods, staysBecause } from './pods.js';
+import { selectedPods, servesItsNode, staysBecause } from './pods.js';
 
 export interface EvictionFacts extends DeadlockFacts {
   readonly podsOn: (node: string) => readonly Pod[];
@@ -76,12 +76,19 @@ interface EvictionIndex {
   readonly deadlockIndex: DeadlockIndex;
 }
 
+/**
+ * A mount pod is left out, because its driver removes it after its users. JuiceFS recommends a
+ * budget that never allows its eviction.
+ */
 function listPodsToEvict(
   { podsOn, podSelector, drainSince }: EvictionFacts,
   node: string,
 ): readonly Pod[] {
   return selectedPods(podsOn(node), podSelector).filter(
-    (pod) => !isTerminating(pod) && staysBecause(pod, drainSince?.(node)) === undefined,
+    (pod) =>
+      !isTerminating(pod) &&
+      !servesItsNode(pod) &&
+      staysBecause(pod, drainSince?.(node)) === undefined,
   );
 }
 

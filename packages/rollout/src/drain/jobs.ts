@@ -262,11 +262,15 @@ function helpForJob(
   { pods, nodeNames }: RunningJob,
   wouldMarkHelp: JobFacts['wouldMarkHelp'],
 ): string {
+  const mark =
+    'the annotation inplace.gardener.cloud/do-not-disturb=true on its pods lets it finish';
+  const doesMarkHelp = pods.every(wouldMarkHelp);
   if (nodeNames.length > 1) {
-    return 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then';
+    const help =
+      'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then';
+    return doesMarkHelp ? `${help}; ${mark} too` : help;
   }
-  if (!pods.every(wouldMarkHelp)) {
-    return 'an eviction loses its unsaved work; hold the node until it has finished';
-  }
-  return 'an eviction loses its unsaved work; the annotation inplace.gardener.cloud/do-not-disturb=true on its pods lets it finish';
+
+  const remedy = doesMarkHelp ? mark : 'hold the node until it has finished';
+  return `an eviction loses its unsaved work; ${remedy}`;
 }

@@ -12,8 +12,15 @@ import {
   isSafeToEvict,
   onCompletion,
   ourAnnotation,
+  safeToEvictAnnotation,
 } from './do-not-disturb.js';
-import { hasFinished, selectedPods, servesItsNode, staysBecause } from './pods.js';
+import {
+  daemonSetPodAnnotation,
+  hasFinished,
+  selectedPods,
+  servesItsNode,
+  staysBecause,
+} from './pods.js';
 import { startDeadlineOf } from './starting-pods.js';
 
 /** How long a marked service is waited for by default. Its controller starts it again elsewhere. */
@@ -136,7 +143,8 @@ function mayEnd(pod: Pod): boolean {
 }
 
 /** The pods of Jobs and other batch systems are never restarted once they have succeeded. */
-const isNeverRestarted = ({ spec }: Pod): boolean => (spec?.restartPolicy ?? 'Always') !== 'Always';
+export const isNeverRestarted = ({ spec }: Pod): boolean =>
+  (spec?.restartPolicy ?? 'Always') !== 'Always';
 
 function readBareHold(pod: Pod, time: number | undefined): PodHold | undefined {
   if (controllerOf(pod) !== undefined || servesItsNode(pod)) return undefined;
@@ -159,6 +167,14 @@ export const isUnlimited = ({ timeout }: PodHold): boolean => timeout === Infini
 export const isAwaitedToItsEnd = (hold: PodHold): boolean =>
   isUnlimited(hold) && hold.expiresAt === Infinity;
 
-/** How a user ends a wait that has no limit. */
-export const endHoldHelp =
-  'let the pod finish, delete it, annotate it with cluster-autoscaler.kubernetes.io/safe-to-evict=true, or set podHoldTimeout';
+/** Says how a user ends a wait that has no limit. */
+export function endHoldHelp({ cause }: PodHold): string {
+  const release = `annotate it with ${safeToEvictAnnotation}=true`;
+  if (cause === 'selector') {
+    return `let the pod finish, ${release}, narrow podHoldSelector, or set podHoldTimeout`;
+  }
+
+  const help = `let the pod finish, delete it, ${release}, or set podHoldTimeout`;
+  if (cause === 'annotation') return help;
+  return `${help}; but if it mounts volumes for other pods, annotate it with ${daemonSetPodAnnotation}=true`;
+}

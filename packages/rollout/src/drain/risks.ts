@@ -12,7 +12,13 @@ import {
   safeToEvictAnnotation,
 } from './do-not-disturb.js';
 import { graceMillisecondsOf } from './grace.js';
-import { endHoldHelp, isAwaitedToItsEnd, isUnlimited, type PodHold } from './pod-holds.js';
+import {
+  endHoldHelp,
+  isAwaitedToItsEnd,
+  isNeverRestarted,
+  isUnlimited,
+  type PodHold,
+} from './pod-holds.js';
 import { servesItsNode } from './pods.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
@@ -50,8 +56,9 @@ export interface DrainRisk {
     | 'NO_ROOM'
     /**
      * Delays: the pod has a do-not-disturb annotation or matches `podHoldSelector`, and its node
-     * waits until it has ended. Blocks if the selector matches a service. Disrupts if the wait has
-     * a limit, or if the node does not wait. Fix: Let the pod finish.
+     * waits until it has ended. Blocks if the selector matches a pod of a Deployment, StatefulSet
+     * or DaemonSet. Disrupts if the wait has a limit, or if the node does not wait. Fix: Let the
+     * pod finish.
      */
     | 'DO_NOT_DISTURB'
     /**
@@ -167,8 +174,8 @@ const allChecks: readonly RiskCheck[] = [
 /** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
 const terminatingPodChecks: readonly RiskCheck[] = [checkFinalizers, checkGracePeriod];
 
-/** A pod that only serves its node has nothing to lose, but may be slow to leave. */
-const servingPodChecks: readonly RiskCheck[] = [checkBudget, checkDoNotDisturb, checkGracePeriod];
+/** A pod that only serves its node has nothing to lose, and usually needs no eviction. */
+const servingPodChecks: readonly RiskCheck[] = [checkDoNotDisturb, checkGracePeriod];
 
 /** Lists the risks of a pod that has to leave its node. */
 export function assessPod(pod: Pod, facts: DrainFacts): readonly PodRisk[] {
@@ -274,13 +281,15 @@ function findEndlessHold(pod: Pod, { holdOf }: DrainFacts): PodHold | undefined 
   return hold !== undefined && isAwaitedToItsEnd(hold) ? hold : undefined;
 }
 
-function describeWait({ pod, cause, why, isJob }: PodHold): PodRisk {
+function describeWait(hold: PodHold): PodRisk {
+  const { pod, cause, why, isJob } = hold;
+  const end = isNeverRestarted(pod) ? 'has ended' : 'has ended, and for ever if it is a service';
   const isBareService = !isJob && controllerOf(pod) === undefined;
   return {
     kind: cause === 'no-controller' || isBareService ? 'BARE_POD' : 'DO_NOT_DISTURB',
     effect: isJob ? 'delays' : 'blocks',
-    detail: `${why}, so its node waits until it ${isJob ? 'has ended' : 'is gone'}`,
-    help: endHoldHelp,
+    detail: `${why}, so its node waits until it ${isJob ? end : 'is gone'}`,
+    help: endHoldHelp(hold),
   };
 }
 
@@ -297,7 +306,7 @@ export function checkDoNotDisturb(pod: Pod, { now, holdOf }: DrainFacts): PodRis
       kind: 'DO_NOT_DISTURB',
       effect: 'delays',
       detail: `${request}, so its node waits until the annotation expires`,
-      help: endHoldHelp,
+      help: endHoldHelp(hold),
     };
   }
   return {
@@ -373,7 +382,7 @@ function checkBarePod(pod: Pod, facts: DrainFacts): PodRisk | undefined {
       kind: 'BARE_POD',
       effect: 'delays',
       detail: `${hold.why}, so its node waits an hour for it to start, and then until it is gone`,
-      help: endHoldHelp,
+      help: endHoldHelp(hold),
     };
   }
   return {

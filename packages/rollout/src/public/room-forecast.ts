@@ -7,6 +7,7 @@ import { findActiveSetAside, takesNoSlot } from '../core/record/set-aside.js';
 import { areAllNodesKnown, type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { noFeatures } from '../drain/facts.js';
 import { readVolumes } from '../drain/local-volumes.js';
+import { type PodHoldRules, readPodHold } from '../drain/pod-holds.js';
 import { buildClusterModel, type ClusterModel } from '../drain/room/cluster-model.js';
 import type { NodeInfo } from '../drain/room/node-info.js';
 import { replaceOversizedPods } from '../drain/room/oversized.js';
@@ -15,6 +16,7 @@ import { countSpareNodes, type SpareCount, type SpareNodes } from '../drain/room
 import { counted, countWhere } from '../objects/helpers.js';
 import { readOnce } from '../objects/shared-reading.js';
 import type { PoolPolicy } from '../policy/policy.js';
+import { resolvePodHoldSelector, resolvePodHoldTimeout } from '../policy/rules.js';
 import { type LargestWave, measureWaves, type WaveLimit } from './wave-limits.js';
 
 interface RoomQuestion {
@@ -80,9 +82,21 @@ export function forecastRoom(objects: NodeObjects, question: RoomQuestion): Room
       room,
       limit,
       countOutages(cluster, question),
-      measureWaves(inService, policy, limit),
+      measureWaves(inService, policy, limit, createHoldTest(cluster, policy)),
     );
   return { ...room, unknown, ...facts, ...(warning && { warning }) };
+}
+
+/** Returns a function that says whether a node waits for a pod in any kind of pool. */
+function createHoldTest(cluster: ClusterModel, policy: PoolPolicy): (node: NodeInfo) => boolean {
+  const rules: PodHoldRules = {
+    scope: 'all',
+    timeout: resolvePodHoldTimeout(policy),
+    selector: resolvePodHoldSelector(policy),
+    drainPodSelector: policy.drainPodSelector,
+    time: undefined,
+  };
+  return ({ name }) => cluster.podsOn(name).some((pod) => readPodHold(pod, rules) !== undefined);
 }
 
 function findMissingData({ nodes, pods, nodesByName }: ClusterModel): string | undefined {

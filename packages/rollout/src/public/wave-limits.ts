@@ -7,7 +7,7 @@ import { type NodeGroupLimit, takeWithinLimits } from '../drain/room/spare-nodes
 import { computeDeploymentLimits } from '../drivers/machines/deployment-limits.js';
 import { budgetOf } from '../drivers/machines/limit-use.js';
 import { memberNodeName, type PoolView } from '../drivers/machines/view.js';
-import { own, zoneOf } from '../objects/helpers.js';
+import { countWhere, own, zoneOf } from '../objects/helpers.js';
 import { type PoolPolicy, resolvePolicy, settingOf } from '../policy/policy.js';
 
 /** The limit of a pool. */
@@ -58,11 +58,16 @@ export interface LargestWave {
   readonly byZone: ReadonlyMap<string, number>;
 }
 
-/** Returns a function that applies the pool's other limits and its order to a number of slots. */
+/**
+ * Returns a function that applies the pool's other limits and its order to a number of slots.
+ *
+ * @param isHeld whether a node waits for a pod. It goes last, however that unbalances the zones.
+ */
 export function measureWaves(
   nodes: readonly NodeInfo[],
   policy: PoolPolicy,
   { groups, isManual }: WaveLimit,
+  isHeld: (node: NodeInfo) => boolean,
 ): (slots: number) => LargestWave {
   const limits = [...groups, ...listLimitsByLabel(nodes, policy)];
   const order = isManual ? undefined : settingOf(policy, 'order');
@@ -71,6 +76,7 @@ export function measureWaves(
     .map(([zone, members]) => ({
       zone,
       size: members.length,
+      heldCount: countWhere(members, isHeld),
       limit: takeWithinLimits(members, limits).length,
     }));
   const poolLimit =
@@ -80,7 +86,7 @@ export function measureWaves(
 
   return (slots) => {
     const total = Math.min(slots, poolLimit);
-    const peaks = order === 'zone-balanced' ? balanceZones(zones, total) : [];
+    const peaks = order === 'zone-balanced' ? findPeaks(zones, total) : [];
     const byZone = zones.map(
       ({ zone, limit }, index) => [zone, peaks[index] ?? Math.min(total, limit)] as const,
     );
@@ -110,14 +116,23 @@ function listLimitsByLabel(
   ];
 }
 
-/**
- * Returns the most nodes that a wave takes from each zone. The zones take turns in the order of
- * their names, so the zones that finish last can get more than their share.
- */
-function balanceZones(
-  zones: readonly { readonly size: number; readonly limit: number }[],
-  slots: number,
-): readonly number[] {
+interface Zone {
+  readonly size: number;
+  /** How many of its nodes wait for a pod. */
+  readonly heldCount: number;
+  readonly limit: number;
+}
+
+/** Returns the most nodes that a wave takes from each zone, if the held nodes go last. */
+function findPeaks(zones: readonly Zone[], slots: number): readonly number[] {
+  const free = zones.map((zone) => ({ ...zone, size: zone.size - zone.heldCount }));
+  const held = zones.map((zone) => ({ ...zone, size: zone.heldCount }));
+  const heldPeaks = balanceZones(held, slots);
+  return balanceZones(free, slots).map((peak, index) => Math.max(peak, heldPeaks[index] ?? 0));
+}
+
+/** The zones take turns by name, so the zones that finish last can get more than their share. */
+function balanceZones(zones: readonly Zone[], slots: number): readonly number[] {
   const counts = zones.map(({ size, limit }) => ({ left: size, limit, inWave: 0, peak: 0 }));
   let freeSlots = 0;
   while (freeSlots < slots) {

@@ -3,7 +3,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { checkDrain, type DrainCheckOptions } from '../../src/drain/check.js';
 import { type PodHoldRules, readPodHold } from '../../src/drain/pod-holds.js';
 import { trimPod } from '../../src/drain/trim-pod.js';
-import { node, ownedBy, pod } from '../support/builders.js';
+import { budget, node, ownedBy, pod } from '../support/builders.js';
 
 const now = '2026-12-01T14:00:00Z';
 const hour = 3_600_000;
@@ -296,4 +296,18 @@ it.each([
     },
   );
   expect(notes.some((note) => note.includes('protects no pod'))).toBe(isNoted);
+});
+
+it.each<[string, Annotations, readonly string[]]>([
+  ['a mount pod', likeDaemon, []],
+  ['another pod', safeToEvict('true'), ['IMPOSSIBLE_BUDGET', 'BARE_POD']],
+])('the drain check judges a budget that never lets %s go', (_, annotations, expected) => {
+  const status = { conditions: [{ type: 'Ready', status: 'True' }] } as const;
+  const objects = {
+    nodes: [node('a')],
+    pods: [bare({ metadata: { annotations }, status })],
+    budgets: [budget(2, 0)],
+  };
+  const risks = checkDrain(objects, { nodeNames: ['a'], now, podHolds: 'all' });
+  expect(risks.map(({ kind }) => kind)).toEqual(expected);
 });

@@ -162,7 +162,9 @@ function limitWaits(waits: readonly LongWait[]): readonly LongWait[] {
 /** Says that a node waits for a pod without a limit. */
 export function longWaitBlocker(hold: PodHold): Blocker {
   const cause = describeHoldingPod(hold);
-  if (hold.expiresAt === Infinity) return blocked('HELD_BY_POD', cause, { help: endHoldHelp });
+  if (hold.expiresAt === Infinity) {
+    return blocked('HELD_BY_POD', cause, { help: endHoldHelp(hold) });
+  }
 
   const until = timestamp(hold.expiresAt);
   const help = `the node waits for the pod until ${formatTime(until)} at most`;
@@ -193,7 +195,7 @@ export function findOverdueHold(
     if (hold === undefined) continue;
 
     const waiting = `${wait.name} has been waiting since ${formatTime(wait.since)}`;
-    return overdueHold(wait.name, `${waiting}, because ${describeHoldingPod(hold)}`);
+    return overdueHold(wait.name, hold, `${waiting}, because`);
   }
 
   const mayNodesStart = waits.length > 0 && poolBlocker === undefined;
@@ -217,12 +219,13 @@ function findStandstill(context: StartContext, progress: RolloutProgress): Overd
   const first = line[0]!;
   const age = durationText(turnLengthOf(context, progress));
   const standstill = `each of the ${line.length} remaining nodes waits for a pod that is more than ${age} old`;
-  const example = `on ${first.name}, ${describeHoldingPod(findOldHold(first)!)}`;
-  return overdueHold(first.name, `${standstill}; ${example}`);
+  return overdueHold(first.name, findOldHold(first)!, `${standstill}; on ${first.name},`);
 }
 
-function overdueHold(node: string, cause: string): OverdueHold {
-  return { ...blocked('HELD_BY_POD', cause, { help: endHoldHelp }), node };
+/** @param opening the words before the pod's name */
+function overdueHold(node: string, hold: PodHold, opening: string): OverdueHold {
+  const cause = `${opening} ${describeHoldingPod(hold)}`;
+  return { ...blocked('HELD_BY_POD', cause, { help: endHoldHelp(hold) }), node };
 }
 
 /** Lists when a wait becomes overdue or a turn runs out, in milliseconds. */

@@ -66,8 +66,9 @@ export class Demands {
 
     const { nodes, effort } = this.cluster;
     effort.steps += nodes.length;
+    // A node of unknown size offers no room.
     const hosts = nodes
-      .filter(({ allocatable }) => !allocatable || devices.every((each) => allocatable.get(each)))
+      .filter(({ allocatable }) => allocatable && devices.every((each) => allocatable.get(each)))
       .filter((node) => whyExcluded(criteria, node) === undefined);
 
     const isHost = new Set(hosts);

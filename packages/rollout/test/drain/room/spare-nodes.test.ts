@@ -105,6 +105,11 @@ const zonal = (name: string): Machines => ({
 });
 
 describe('the number of spare nodes', () => {
+  it('counts no room on a node of unknown size', () => {
+    const unsized = { count: 1, size: { cpu: 'many' }, isInOtherPool: true };
+    expect(forecast({ machines: [full, unsized] }).spare).toBe(2);
+  });
+
   it.each<[string, number, readonly Machines[], Partial<Cluster>?]>([
     ['follows from CPU', 2, [full]],
     ['follows from memory', 3, [{ count: 10, pods: pods(7, { cpu: '1m', memory: '1Gi' }) }]],
@@ -244,6 +249,16 @@ describe('the number of spare nodes', () => {
 describe('the warning about a wave', () => {
   const threeZones = [zonal('a'), zonal('b'), zonal('c')];
   const oneDown = [full, { count: 1, isDown: true }];
+
+  it.each([
+    [0, undefined],
+    [1, 'WAVE_TOO_LARGE'],
+  ])('with %i pods that hold each node of one of two zones is %s', (count, code) => {
+    const notebooks = pods(count, {}, {}, { ownerReferences: [] });
+    const held = { ...zonal('b'), pods: [...zonal('b').pods!, ...notebooks] };
+    const room = forecast({ machines: [zonal('a'), held], policy: { maxUnavailable: 2 } });
+    expect(room.warning?.code).toBe(code);
+  });
 
   it('says what is short, and which limit fits', () => {
     expect(forecast({ machines: [full], policy: { maxUnavailable: '50%' } }).warning).toEqual({
