@@ -7,7 +7,7 @@ import type { Picker } from '../world/picker.js';
 import type { ModelPod, PodTemplate, World } from '../world/world.js';
 import * as arrivals from './arrivals.js';
 
-export interface Scene {
+interface Scene {
   readonly world: World;
   readonly pick: Picker;
   readonly isShoot: boolean;
