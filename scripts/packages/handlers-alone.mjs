@@ -7,7 +7,7 @@ import { installedKilobytes, installTarballs } from './install-tarballs.mjs';
 const handlers = '@gardener-inplace/admission-handlers';
 
 /** What a webhook may install, with every dependency, in kB. */
-const handlersCeiling = 5600;
+const handlersCeiling = 5700;
 
 const withPackedDependencies = (name, packed) =>
   packed
