@@ -47,7 +47,9 @@ it.each([
     'NO_FREE_SLOT: ',
   ],
 ])('%s prints "%s"', async (line, result, subject, explained) => {
-  expect(await run(line)).toEqual({ code: 0, stdout: `${result}\n`, stderr: '' });
+  const waitNote = expect.stringMatching(/^note: a selected node waits for .*\n$/);
+  const stderr = line.startsWith('select') ? waitNote : '';
+  expect(await run(line)).toEqual({ code: 0, stdout: `${result}\n`, stderr });
   expect((await run(`explain ${subject}`)).stdout).toContain(explained);
 });
 
