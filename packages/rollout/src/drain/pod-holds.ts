@@ -26,8 +26,11 @@ import { startDeadlineOf } from './starting-pods.js';
 /** How long a marked service is waited for by default. Its controller starts it again elsewhere. */
 const defaultServiceTimeout = millisecondsOf({}, 'podHoldTimeout');
 
-/** The controllers whose pods are known never to end. */
-const serviceKinds = new Set(['ReplicaSet', 'StatefulSet', 'ReplicationController']);
+/**
+ * The controllers whose pods are known never to end. In `simulation`, a Deployment owns its pods
+ * directly.
+ */
+const serviceKinds = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']);
 
 /**
  * The pods for which a node waits before its drain, besides those of the `podHoldSelector`.
