@@ -122,7 +122,7 @@ describe.each(['drain-check', 'simulate'])(
       it('reports a limit of 3, and exits with 0', async () => {
         const { stdout, code } = await run(...withLimit(3));
         expect(stdout).toMatch(
-          /WAVE_TOO_LARGE: \w+ \(3\) lets 3 nodes be away at once, but only 2/,
+          /WAVE_TOO_LARGE: \w+ \(3\) lets 3 nodes be unavailable at once, but only 2/,
         );
         expect(stdout).not.toContain('No problems found');
         expect(code).toBe(0);

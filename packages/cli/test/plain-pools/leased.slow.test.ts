@@ -86,7 +86,7 @@ it.each(['drain-check', 'simulate'])(
     });
 
     const { stdout } = await run(`${command} metal`);
-    expect(stdout).toContain('maxUnavailable (2) lets 2 nodes be away at once, but only 1');
+    expect(stdout).toContain('maxUnavailable (2) lets 2 nodes be unavailable at once, but only 1');
   },
 );
 

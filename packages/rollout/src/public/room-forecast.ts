@@ -157,7 +157,7 @@ function findWarning(
 /** Says where a wave takes more nodes than can be spared, as a phrase that follows the limit. */
 function describeExcess(room: SpareNodes, { total, byZone }: LargestWave): string | undefined {
   const phrase = (away: number, place: string, { spare, shortage }: SpareCount): string =>
-    `lets ${counted(away, 'node')}${place} be away at once, but ${spare === 0 ? 'none' : `only ${spare}`} can be spared (${shortage})`;
+    `lets ${counted(away, 'node')}${place} be unavailable at once, but ${spare === 0 ? 'none' : `only ${spare}`} can be spared (${shortage})`;
 
   if (total > room.spare && room.shortage !== undefined) return phrase(total, '', room);
   for (const each of room.zones) {

@@ -264,7 +264,7 @@ describe('the warning about a wave', () => {
     expect(forecast({ machines: [full], policy: { maxUnavailable: '50%' } }).warning).toEqual({
       code: 'WAVE_TOO_LARGE',
       detail:
-        'maxUnavailable (5) lets 5 nodes be away at once, but only 2 can be spared (too little cpu for pod shop/a0-0)',
+        'maxUnavailable (5) lets 5 nodes be unavailable at once, but only 2 can be spared (too little cpu for pod shop/a0-0)',
       help: 'lower maxUnavailable to 2 or add nodes, or evicted pods may stay Pending until a node is back',
     });
   });
@@ -273,7 +273,7 @@ describe('the warning about a wave', () => {
     [
       'one node more than can be spared',
       { machines: [full], policy: { maxUnavailable: 3 } },
-      'lets 3 nodes be away',
+      'lets 3 nodes be unavailable',
     ],
     [
       'a full cluster and the default limit',
@@ -303,7 +303,7 @@ describe('the warning about a wave', () => {
     [
       'a node that is down, but set aside',
       { machines: oneDown, policy: { maxUnavailable: 3 }, setAside: 'b0' },
-      'lets 3 nodes be away',
+      'lets 3 nodes be unavailable',
     ],
   ])('is given for %s', (_, cluster, phrase) => {
     expect(forecast(cluster).warning?.detail).toContain(phrase);
