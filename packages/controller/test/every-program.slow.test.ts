@@ -1,6 +1,12 @@
 import { setTimeout } from 'node:timers/promises';
 import { marks, type Node, resources } from '@gardener-inplace/api';
-import { KubeError } from '@gardener-inplace/kube-runtime';
+import {
+  type KubeClient,
+  KubeError,
+  type KubeObject,
+  type Resource,
+  type WatchOptions,
+} from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { type AnyPool, eventsOf, programs, startAnyPool } from './any-program.js';
@@ -26,7 +32,40 @@ const deny = (name: string): (() => void) =>
     effect: { type: 'error', code: 403, reason: 'Forbidden', message: 'denied by policy' },
   });
 
+/** A client whose watch of pods is silent, so that the cache lacks every later pod. */
+const withSilentPods = (client: KubeClient): KubeClient => ({
+  ...client,
+  watch: async function* <T extends KubeObject>(resource: Resource, options?: WatchOptions) {
+    for await (const event of client.watch<T>(resource, options)) {
+      if (resource.plural !== 'pods') yield event;
+    }
+  },
+});
+
 describe.each(programs)('%s', (program) => {
+  it('waits for a marked job that tolerates the cordon, although its cache lacks it', async () => {
+    const job = {
+      metadata: {
+        namespace: 'lab',
+        name: 'job',
+        // Every cordon of this rollout is earlier, so no drain would evict the pod.
+        creationTimestamp: '2026-12-01T09:00:00Z',
+        annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' },
+      },
+      spec: { nodeName: 'c', restartPolicy: 'Never', tolerations: [{ operator: 'Exists' }] },
+    };
+    pool = await startAnyPool(program);
+    await pool.start({}, withSilentPods);
+    pool.cluster.store.put(resources.pods, job);
+    await pool.until(() => pool.updated.length === 2);
+    await pool.wait(2);
+    expect(pool.updated).toEqual(['a', 'b']);
+
+    pool.cluster.store.put(resources.pods, { ...job, status: { phase: 'Succeeded' } });
+    await pool.until(happened('RolloutCompleted'));
+    expect(pool.updated).toEqual(['a', 'b', 'c']);
+  });
+
   it('reports a rollout from its start to its end, each Event once across restarts', async () => {
     pool = await startAnyPool(program);
     await pool.start();

@@ -68,8 +68,8 @@ export interface Decision {
   /** The requests to send, in order. `sendWrites` in `@gardener-inplace/controller` sends them. */
   readonly writes: readonly Write[];
   /**
-   * Nodes whose health the decision depends on. If they or their pods came from a cache, read them
-   * from the server and plan again.
+   * Nodes whose health or pods the decision depends on. If they or their pods came from a cache,
+   * read them from the server and plan again.
    */
   readonly reliesOn?: readonly string[];
 }

@@ -152,11 +152,11 @@ function markReady(
     ...milestoneWrites(rollout, member, 'drained'),
     ...markNode(rollout, member, effects),
   ]);
-  if (decision === undefined || !isControlPlane) return decision;
+  if (decision === undefined) return undefined;
 
-  // A cache may still show a failed peer as healthy. `reliesOn` makes the caller read these nodes
-  // from the API server.
-  return { ...decision, reliesOn: controlPlaneNodes };
+  // A cache may lack a pod that holds the node although no drain evicts it, or still show a failed
+  // peer as healthy. `reliesOn` makes the caller read them from the API server.
+  return { ...decision, reliesOn: isControlPlane ? controlPlaneNodes : [member.name] };
 }
 
 /** Whether the node already runs the configuration that its agent would apply. */

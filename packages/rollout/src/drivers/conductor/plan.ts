@@ -250,8 +250,8 @@ function hasOtherBlocker({ stalled }: ConductorView, { state, blocker }: Status)
 }
 
 /**
- * Lists the nodes whose health the plan depends on. The hand-over of a control plane node depends
- * on all control plane nodes.
+ * Lists the nodes whose health or pods the plan depends on. A hand-over depends on the pods of its
+ * node, and that of a control plane node on all control plane nodes.
  */
 function listNodesReliedOn(
   rollout: ConductorRollout,
@@ -263,11 +263,10 @@ function listNodesReliedOn(
     : [];
   if (handOvers.length === 0) return reliesOn;
 
-  const controlPlane = rollout.controlPlane();
-  if (controlPlane === undefined) return reliesOn;
-
-  const handsOverControlPlaneNode = handOvers.some(({ object }) => controlPlane.has(object.name));
-  return handsOverControlPlaneNode ? [...new Set([...reliesOn, ...controlPlane.keys()])] : reliesOn;
+  const names = handOvers.map(({ object }) => object.name);
+  const controlPlane = [...(rollout.controlPlane()?.keys() ?? [])];
+  const peers = names.some((name) => controlPlane.includes(name)) ? controlPlane : [];
+  return [...new Set([...reliesOn, ...peers, ...names])];
 }
 
 /**

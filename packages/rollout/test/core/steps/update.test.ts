@@ -68,13 +68,13 @@ describe('a draining node', () => {
       expected: { kind: 'drain', verbs: expect.arrayContaining(['evict']) },
     },
     {
-      rule: 'gets its ready mark after a live check that it is empty, and after the driver has written',
+      rule: 'gets its ready mark after a live read of its pods, and after the driver has written',
       node: draining,
       driver: withOwnObjects,
       expected: {
         kind: 'mark-ready',
         verbs: ['check-drained', 'create', 'patch'],
-        reliesOn: undefined,
+        reliesOn: ['a'],
       },
     },
     {
