@@ -1,5 +1,5 @@
 // `kubectl inplace drain-check` lists the pods that a drain would disrupt or wait for. It exits
-// with 1 if a pod has the effect of `--fail-on`, or a more serious one.
+// with 1 if a pod has the effect of `--fail-on`, or a more serious one. An invalid policy blocks.
 import { parseVersion, type Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/internal';
 import type { DrainRisk, PoolPolicy } from '@gardener-inplace/rollout';
@@ -37,6 +37,8 @@ interface DrainCheck {
   /** The checked nodes that have a pod or a job with a risk. */
   readonly affectedNodes: readonly string[];
   readonly notes: readonly string[];
+  /** The checked pools in which no update starts, because their policy is invalid. */
+  readonly invalidPools: readonly Pool[];
 }
 
 /** The room for one pool. `pool` is absent for nodes that are in no pool. */
@@ -55,10 +57,7 @@ export async function execute(call: Call): Promise<number> {
   const targets = selectDrainTargets(call, loaded, policy);
   noteMissingVolumes(call, loaded);
   requirePods(call, loaded);
-  const withoutPolicy = new Set(
-    targets.filter((target) => target.policy === undefined).map(({ pool }) => pool),
-  );
-  if (![...withoutPolicy].every(showsItsPolicy)) {
+  if (!listPoolsWithoutPolicy(targets).every(showsItsPolicy)) {
     writeLine(
       call.stderr,
       'note: nodes do not show the drain timeout; set drainTimeout and onDrainTimeout: force with --policy to check grace periods against it',
@@ -68,8 +67,7 @@ export async function execute(call: Call): Promise<number> {
   const room = checkRoom(call, loaded, targets, policy);
   const check = checkDrains(call, loaded, targets);
 
-  const { risks, affectedNodes } = check;
-  const invalidPools = [...withoutPolicy].filter(showsItsPolicy);
+  const { risks, affectedNodes, invalidPools } = check;
   const notes = [...invalidPools.map(describeInvalidPolicy), ...check.notes];
   print(call, {
     data: { nodes: nodeNamesOf(targets), risks, notes, room },
@@ -81,7 +79,14 @@ export async function execute(call: Call): Promise<number> {
     names: affectedNodes.map((node) => `node/${node}`),
   });
 
-  return risks.some(({ effect }) => failingEffects.includes(effect)) ? 1 : 0;
+  const effects = risks.map(({ effect }) => effect);
+  if (invalidPools.length > 0) effects.push('blocks');
+  return effects.some((effect) => failingEffects.includes(effect)) ? 1 : 0;
+}
+
+function listPoolsWithoutPolicy(targets: readonly DrainTarget[]): readonly (Pool | undefined)[] {
+  const withoutPolicy = targets.filter(({ policy }) => policy === undefined);
+  return [...new Set(withoutPolicy.map(({ pool }) => pool))];
 }
 
 /** The nodes of such a pool lack a policy only if that is invalid. */
@@ -169,7 +174,13 @@ function checkDrains(
   const affectedNodes = risks.flatMap(({ node, job }) =>
     job === undefined ? [node] : job.nodes.filter((name) => checkedNodes.has(name)),
   );
-  return { targets, risks, affectedNodes: [...new Set(affectedNodes)], notes: [...notes] };
+  return {
+    targets,
+    risks,
+    affectedNodes: [...new Set(affectedNodes)],
+    notes: [...notes],
+    invalidPools: listPoolsWithoutPolicy(targets).filter(showsItsPolicy),
+  };
 }
 
 /** Counts the spare nodes of each checked pool. A single node that the user has named has none. */
@@ -210,12 +221,14 @@ function summarize(
   room: readonly PoolRoom[],
 ): string {
   const lacksRoom = room.some(({ warning }) => warning !== undefined);
-  const isAllClear = check.risks.length === 0 && !lacksRoom;
+  const hasInvalidPool = check.invalidPools.length > 0;
+  const isAllClear = check.risks.length === 0 && !lacksRoom && !hasInvalidPool;
   const sentences = [
     `Checked ${counted(check.targets.length, 'node')}.`,
     isAllClear ? describeAllClear(call, loaded, check) : undefined,
     check.risks.length > 0 ? describeAffected(check) : undefined,
     lacksRoom ? 'A wave may take more nodes than the cluster can spare.' : undefined,
+    hasInvalidPool ? 'An invalid policy blocks the rollout.' : undefined,
     describeStayingPods(loaded, check),
   ];
   return sentences.filter((sentence) => sentence !== undefined).join(' ');

@@ -54,10 +54,18 @@ describe.each(['drain-check', 'simulate'])('%s says of a pod without a controlle
 });
 
 it.each([
-  ['podHoldSelecter', true],
-  ['podHoldSelector', false],
-])('drain-check says whether a policy with the key %s is invalid', async (key, isInvalid) => {
-  const objects = [plainNode, inPlacePool({ policy: { [key]: 'app=ci' } }), barePod];
-  const { stdout } = await withFiles('drain-check', 'gpu', '-f', objects);
-  expect(stdout.includes('the policy of pool gpu is invalid')).toBe(isInvalid);
-});
+  { key: 'podHoldSelector', failOn: 'blocks', exitCode: 0, isInvalid: false },
+  { key: 'podHoldSelecter', failOn: 'blocks', exitCode: 1, isInvalid: true },
+  { key: 'podHoldSelecter', failOn: 'none', exitCode: 0, isInvalid: true },
+])(
+  'drain-check --fail-on $failOn exits with $exitCode for a policy with the key $key',
+  async ({ key, failOn, exitCode, isInvalid }) => {
+    const finishedPod = { ...barePod, status: { phase: 'Succeeded' } };
+    const objects = [plainNode, inPlacePool({ policy: { [key]: 'app=ci' } }), finishedPod];
+    const result = await withFiles('drain-check', 'gpu', '--fail-on', failOn, '-f', objects);
+
+    expect(result.code).toBe(exitCode);
+    expect(result.stdout.includes('the policy of pool gpu is invalid')).toBe(isInvalid);
+    expect(result.stdout.includes('No problems found')).toBe(!isInvalid);
+  },
+);
