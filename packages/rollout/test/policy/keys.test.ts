@@ -115,6 +115,8 @@ describe('keys without effect', () => {
   });
 
   it.each([
+    ['nodes', { podHoldSelector: 'app=ci', podHoldTimeout: '1h' }, 0],
+    ['machines', { podHoldSelector: 'app=ci', podHoldTimeout: '1h' }, 2],
     ['nodes', { maxUnavailable: 2 }, 0],
     ['nodes', { maxUnavailable: 2, manualMaximumParallel: 3 }, 1],
     ['machines', { maxUnavailable: 2 }, 1],

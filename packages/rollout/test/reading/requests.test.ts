@@ -217,6 +217,24 @@ it('a node with a marked pod needs other waiting nodes until one can go first', 
   expect(lists).toEqual([9, 0, 1, 10, 11, 12, 13].map((index) => `spec.nodeName=n${index}`));
 });
 
+it('a node that waits for a pod of podHoldSelector needs all waiting nodes', async () => {
+  const names = ['node-01', 'node-02', 'node-03'];
+  const pods = names.map((name) =>
+    pod(name, { metadata: { labels: { app: 'ci' } }, spec: { restartPolicy: 'Never' } }),
+  );
+  const pool = drive({ ...labelledPool({ nodes: 3 }), pods }, { podHoldSelector: 'app=ci' });
+  pool.settle();
+  const { deployments, machineSets, machines, nodes } = pool.world.snapshot();
+  const others = Array.from({ length: 100 }, (_, index) => node(`other-${index}`));
+
+  const read = await readNeededPods(
+    { deployments, machineSets, machines, nodes: [...nodes, ...others], budgets: [] },
+    { about: 'reasons', subject: 'node-01', now: pool.now() },
+    podServer(pods).source,
+  );
+  expect(read.map(({ spec }) => spec?.nodeName)).toEqual(names);
+});
+
 it('a node with a marked pod needs the waiting nodes of its own zone first', async () => {
   const inZone = { labels: { ...candidate, [marks.zone]: 'b' } };
   const marked = pod('n9', {
