@@ -14,6 +14,7 @@ import { readablePod } from '../objects/read.js';
 import { readOnce } from '../objects/shared-reading.js';
 import { acceptedKeys } from '../policy/check.js';
 import type { PoolPolicy } from '../policy/policy.js';
+import { evictionBlocker } from './budgets.js';
 import { type NodeObjects, requireNodeObjects } from './cluster.js';
 import { withOurAnnotation } from './do-not-disturb.js';
 import { gatherDrainFacts, noFeatures, podNodeName } from './facts.js';
@@ -140,6 +141,12 @@ function* listHoldNotes(
   if (servingPods.length > 0) {
     const names = listed(servingPods.map(podName), 3);
     yield `pods without a controller that are node-critical or annotated with daemonset-pod are taken to serve their node, and are evicted last: ${names}`;
+  }
+
+  const keptPods = servingPods.filter((pod) => evictionBlocker(pod, facts.budgetsOf(pod)));
+  if (keptPods.length > 0) {
+    const names = listed(keptPods.map(podName), 3);
+    yield `a disruption budget refuses the eviction of these pods, so the drain waits until their driver removes them: ${names}`;
   }
 
   const isSelected = (pod: Pod): boolean => facts.holdOf(pod)?.cause === 'selector';

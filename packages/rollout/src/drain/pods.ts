@@ -20,12 +20,16 @@ export const clockSkewMilliseconds = 5000;
  * namespace and name. Terminating pods are included: the node is not empty until they are gone.
  *
  * @param cordonedSince RFC 3339. If given, pods that tolerate the cordon and were created after it
- *   are left out.
+ *   are left out, and so are the mount pods that they may need.
  * @source machine-controller-manager, drain.go
  */
 export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): readonly Pod[] {
+  const mayMountsStayInUse =
+    cordonedSince !== undefined &&
+    pods.some((pod) => staysBecause(pod, cordonedSince) === 'returned' && !servesItsNode(pod));
   return pods
     .filter((pod) => staysBecause(pod, cordonedSince) === undefined)
+    .filter((pod) => !(mayMountsStayInUse && servesItsNode(pod)))
     .sort(byPriorityThenName);
 }
 

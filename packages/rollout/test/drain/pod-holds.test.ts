@@ -245,14 +245,21 @@ describe('the drain check says', () => {
   });
 });
 
-it('the drain check says which pods it takes to serve their node', () => {
+it.each([
+  ['without a budget', [], ['evicted last']],
+  ['under a budget that lets it go', [budget(2, 1)], ['evicted last']],
+  ['under a budget that keeps it', [budget(2, 0)], ['evicted last', 'their driver removes them']],
+])('the drain check says what it assumes of a mount pod %s', (_, budgets, endings) => {
   const notes: string[] = [];
-  const pods = [bare({ metadata: { annotations: likeDaemon } })];
+  const status = { conditions: [{ type: 'Ready', status: 'True' }] } as const;
+  const pods = [bare({ metadata: { annotations: likeDaemon }, status })];
   checkDrain(
-    { nodes: [node('a')], pods, budgets: [] },
+    { nodes: [node('a')], pods, budgets },
     { nodeNames: ['a'], onNote: (note) => notes.push(note) },
   );
-  expect(notes).toContainEqual(expect.stringMatching(/evicted last: shop\/web-a$/));
+  expect(notes.filter((note) => note.endsWith('shop/web-a'))).toEqual(
+    endings.map((ending) => expect.stringContaining(`${ending}: `)),
+  );
 });
 
 describe('the drain check advises', () => {

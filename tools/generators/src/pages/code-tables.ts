@@ -47,7 +47,7 @@ const fixes: Readonly<Record<string, string>> = {
     'The eviction is retried. If this lasts, see the cause with `kubectl inplace explain NODE`.',
   HELD: 'Wait for the hold to expire, or run `kubectl inplace release NODE`.',
   HELD_BY_POD:
-    'Wait for the pod, delete it, or annotate it with `cluster-autoscaler.kubernetes.io/safe-to-evict=true`.',
+    'Wait for the pod, or annotate it with `cluster-autoscaler.kubernetes.io/safe-to-evict=true`. Annotate a pod that mounts volumes for others with `cluster-autoscaler.kubernetes.io/daemonset-pod=true` instead.',
   IMPOSSIBLE_BUDGET:
     "Wait if the workload's operator moves the pod. Otherwise relax the PodDisruptionBudget. More replicas help only with a `minAvailable` below 100%.",
   LIMIT_PER_LABEL: 'Wait until one of those nodes is back in service.',

@@ -133,6 +133,12 @@ describe.each(drainingKinds)('a drain (%s)', (kind) => {
     expect(stateOf(pool)).toEqual({ pods: ['job'], isDrained: true });
   });
 
+  it('leaves a mount pod beside a pod that has come back despite the cordon, and ends', () => {
+    const returned = { ...toleratingJob, metadata: { ...toleratingJob.metadata, annotations: {} } };
+    const pool = boundLate(kind, [web, returned, mount]).run(2);
+    expect(stateOf(pool)).toEqual({ pods: ['job', 'mount'], isDrained: true });
+  });
+
   it('keeps a mount pod beside a pod whose eviction is refused, however long that takes', () => {
     const pool = kinds[kind]({}, 1);
     pool.evictions = {};
