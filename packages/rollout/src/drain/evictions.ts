@@ -15,7 +15,7 @@ import {
   type ReplacementOutlook,
 } from './deadlocks.js';
 import { isRookOsdBudget } from './operators.js';
-import { selectedPods, servesItsNode, staysBecause } from './pods.js';
+import { needsReplacement, selectedPods, servesItsNode, staysBecause } from './pods.js';
 
 export interface EvictionFacts extends DeadlockFacts {
   readonly podsOn: (node: string) => readonly Pod[];
@@ -137,13 +137,6 @@ function findOutlook(
   };
   return assessReplacement(context, pod);
 }
-
-/**
- * Whether the pod runs until it is evicted, and then needs a replacement. A pod whose
- * `restartPolicy` is not `Always` may end by itself, and then needs none.
- */
-export const needsReplacement = ({ spec }: Pod): boolean =>
-  (spec?.restartPolicy ?? 'Always') === 'Always';
 
 /**
  * Returns how many evictions a budget allows when all its pods are healthy. Returns undefined if

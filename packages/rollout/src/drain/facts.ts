@@ -5,7 +5,6 @@ import { podSelectsNode, requireTimestamp, toleratesAll } from '@gardener-inplac
 import { controllerOf, groupByNonEmptyKey, isReady } from '../objects/helpers.js';
 import { passReadingOn, readOnce } from '../objects/shared-reading.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
-import { resolvePodHoldSelector, resolvePodHoldTimeout } from '../policy/rules.js';
 import { indexBudgets } from './budget-coverage.js';
 import { isHealthyForBudget } from './budget-status.js';
 import { areAllNodesKnown, type NodeObjects } from './cluster.js';
@@ -19,7 +18,7 @@ import {
   permanentDrainBlocker,
 } from './override.js';
 import { declaresAll, permanentTaints } from './placement.js';
-import { type PodHoldScope, readPodHold } from './pod-holds.js';
+import { podHoldRulesOf, type PodHoldScope, readPodHold } from './pod-holds.js';
 import { indexPods } from './pods.js';
 import type { DrainFacts, ReadyReplicas } from './risks.js';
 
@@ -56,13 +55,8 @@ export function gatherDrainFacts(cluster: ClusterObjects, options: FactOptions =
   const evictionOf = (pod: Pod) => evictions.on(podNodeName(pod)).find((each) => each.pod === pod);
   const override = { budgets: overriddenBudgets(policy ?? {}) };
   const checkedNow = now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now');
-  const holdRules = {
-    scope: options.podHolds ?? 'none',
-    timeout: resolvePodHoldTimeout(policy ?? {}),
-    selector: resolvePodHoldSelector(policy ?? {}),
-    drainPodSelector: policy?.drainPodSelector,
-    time: checkedNow === undefined ? undefined : Date.parse(checkedNow),
-  };
+  const time = checkedNow === undefined ? undefined : Date.parse(checkedNow);
+  const holdRules = podHoldRulesOf(policy ?? {}, options.podHolds ?? 'none', time);
 
   return {
     drainTimeoutMilliseconds:

@@ -4,7 +4,8 @@
 import type { LabelSelector, Pod } from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/internal';
 import { controllerOf, isTerminating } from '../objects/helpers.js';
-import { millisecondsOf } from '../policy/policy.js';
+import { millisecondsOf, type PoolPolicy } from '../policy/policy.js';
+import { resolvePodHoldSelector, resolvePodHoldTimeout } from '../policy/rules.js';
 import {
   type DoNotDisturbAnnotation,
   findDoNotDisturbAnnotation,
@@ -17,6 +18,7 @@ import {
 import {
   daemonSetPodAnnotation,
   hasFinished,
+  needsReplacement,
   selectedPods,
   servesItsNode,
   staysBecause,
@@ -54,6 +56,21 @@ export interface PodHoldRules {
   readonly drainPodSelector?: string | undefined;
   /** The current time in milliseconds. Without it, no hold has expired. */
   readonly time: number | undefined;
+}
+
+/** Reads the rules that a policy sets. */
+export function podHoldRulesOf(
+  policy: PoolPolicy,
+  scope: PodHoldScope,
+  time?: number,
+): PodHoldRules {
+  return {
+    scope,
+    timeout: resolvePodHoldTimeout(policy),
+    selector: resolvePodHoldSelector(policy),
+    drainPodSelector: policy.drainPodSelector,
+    time,
+  };
 }
 
 /** A pod for which its node waits. */
@@ -134,20 +151,16 @@ function readAnnotationHold(pod: Pod, annotation: DoNotDisturbAnnotation): PodHo
  */
 function isMeantToEnd(pod: Pod, annotation: DoNotDisturbAnnotation): boolean {
   if (annotation === onCompletion) return true;
-  return annotation === ourAnnotation ? mayEnd(pod) : isNeverRestarted(pod);
+  return annotation === ourAnnotation ? mayEnd(pod) : !needsReplacement(pod);
 }
 
 /** An operator may end a pod that is always restarted, as KubeRay does when its job is over. */
 function mayEnd(pod: Pod): boolean {
-  if (isNeverRestarted(pod)) return true;
+  if (!needsReplacement(pod)) return true;
 
   const controller = controllerOf(pod);
   return controller !== undefined && !serviceKinds.has(controller.kind ?? '');
 }
-
-/** The pods of Jobs and other batch systems are never restarted once they have succeeded. */
-export const isNeverRestarted = ({ spec }: Pod): boolean =>
-  (spec?.restartPolicy ?? 'Always') !== 'Always';
 
 function readBareHold(pod: Pod, time: number | undefined): PodHold | undefined {
   if (controllerOf(pod) !== undefined || servesItsNode(pod)) return undefined;
@@ -158,7 +171,7 @@ function readBareHold(pod: Pod, time: number | undefined): PodHold | undefined {
     pod,
     cause: 'no-controller',
     why: 'has no controller to recreate it',
-    isJob: isNeverRestarted(pod) || Number.isFinite(expiresAt),
+    isJob: !needsReplacement(pod) || Number.isFinite(expiresAt),
     expiresAt,
     timeout: Infinity,
   };

@@ -90,6 +90,13 @@ export function hasFinished({ status }: Pod): boolean {
 }
 
 /**
+ * Whether the pod runs until it is evicted, and then needs a replacement. A pod whose
+ * `restartPolicy` is not `Always` may end by itself, and then needs none.
+ */
+export const needsReplacement = ({ spec }: Pod): boolean =>
+  (spec?.restartPolicy ?? 'Always') === 'Always';
+
+/**
  * Whether the pod was created after the cordon and tolerates it. Such a pod would come back after
  * every eviction, so the drain could never end.
  */

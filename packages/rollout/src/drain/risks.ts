@@ -12,14 +12,8 @@ import {
   safeToEvictAnnotation,
 } from './do-not-disturb.js';
 import { graceMillisecondsOf } from './grace.js';
-import {
-  endHoldHelp,
-  isAwaitedToItsEnd,
-  isNeverRestarted,
-  isUnlimited,
-  type PodHold,
-} from './pod-holds.js';
-import { servesItsNode } from './pods.js';
+import { endHoldHelp, isAwaitedToItsEnd, isUnlimited, type PodHold } from './pod-holds.js';
+import { needsReplacement, servesItsNode } from './pods.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
 export interface DrainRisk {
@@ -283,7 +277,7 @@ function findEndlessHold(pod: Pod, { holdOf }: DrainFacts): PodHold | undefined 
 
 function describeWait(hold: PodHold): PodRisk {
   const { pod, cause, why, isJob } = hold;
-  const end = isNeverRestarted(pod) ? 'has ended' : 'has ended, and for ever if it is a service';
+  const end = needsReplacement(pod) ? 'has ended, and for ever if it is a service' : 'has ended';
   const isBareService = !isJob && controllerOf(pod) === undefined;
   return {
     kind: cause === 'no-controller' || isBareService ? 'BARE_POD' : 'DO_NOT_DISTURB',
@@ -427,8 +421,7 @@ export function runsToCompletion(pod: Pod): boolean {
 
   // Some callers pass pods that have not been checked, so `kind` may not be a string.
   const isJobKind = String(kind).endsWith('Job');
-  const restartPolicy = pod.spec?.restartPolicy ?? 'Always';
-  return isJobKind || restartPolicy !== 'Always';
+  return isJobKind || !needsReplacement(pod);
 }
 
 function checkFeatures(pod: Pod, facts: DrainFacts): PodRisk | undefined {

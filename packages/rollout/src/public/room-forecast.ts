@@ -7,7 +7,7 @@ import { findActiveSetAside, takesNoSlot } from '../core/record/set-aside.js';
 import { areAllNodesKnown, type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { noFeatures } from '../drain/facts.js';
 import { readVolumes } from '../drain/local-volumes.js';
-import { type PodHoldRules, readPodHold } from '../drain/pod-holds.js';
+import { podHoldRulesOf, readPodHold } from '../drain/pod-holds.js';
 import { buildClusterModel, type ClusterModel } from '../drain/room/cluster-model.js';
 import type { NodeInfo } from '../drain/room/node-info.js';
 import { replaceOversizedPods } from '../drain/room/oversized.js';
@@ -16,7 +16,6 @@ import { countSpareNodes, type SpareCount, type SpareNodes } from '../drain/room
 import { counted, countWhere } from '../objects/helpers.js';
 import { readOnce } from '../objects/shared-reading.js';
 import type { PoolPolicy } from '../policy/policy.js';
-import { resolvePodHoldSelector, resolvePodHoldTimeout } from '../policy/rules.js';
 import { type LargestWave, measureWaves, type WaveLimit } from './wave-limits.js';
 
 interface RoomQuestion {
@@ -89,13 +88,7 @@ export function forecastRoom(objects: NodeObjects, question: RoomQuestion): Room
 
 /** Returns a function that says whether a node waits for a pod in any kind of pool. */
 function createHoldTest(cluster: ClusterModel, policy: PoolPolicy): (node: NodeInfo) => boolean {
-  const rules: PodHoldRules = {
-    scope: 'all',
-    timeout: resolvePodHoldTimeout(policy),
-    selector: resolvePodHoldSelector(policy),
-    drainPodSelector: policy.drainPodSelector,
-    time: undefined,
-  };
+  const rules = podHoldRulesOf(policy, 'all');
   return ({ name }) => cluster.podsOn(name).some((pod) => readPodHold(pod, rules) !== undefined);
 }
 

@@ -4,8 +4,7 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { covers } from '../../drain/budget-coverage.js';
 import { allowedDisruptions, allowsEvictionsSince } from '../../drain/budget-status.js';
-import { needsReplacement } from '../../drain/evictions.js';
-import { clockSkewMilliseconds } from '../../drain/pods.js';
+import { clockSkewMilliseconds, needsReplacement } from '../../drain/pods.js';
 import { scheduledAt } from '../../objects/pod-status.js';
 import { minute, parseTime } from '../../objects/time.js';
 import type { CanceledDrain } from '../node.js';

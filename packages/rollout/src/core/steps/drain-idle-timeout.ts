@@ -4,8 +4,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isAdmissionDenial } from '@gardener-inplace/node-state/internal';
 import { covers } from '../../drain/budget-coverage.js';
-import { needsReplacement } from '../../drain/evictions.js';
-import { clockSkewMilliseconds } from '../../drain/pods.js';
+import { clockSkewMilliseconds, needsReplacement } from '../../drain/pods.js';
 import { parseDrainRefusal } from '../../node/history.js';
 import { controllerOf, isTerminating } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
