@@ -149,7 +149,7 @@ export class Reconciler {
     };
   }
 
-  /** Plans from the caches, and again from the server if the plan relies on the health of nodes. */
+  /** Plans from the caches, and again from the server for the nodes that the plan relies on. */
   private async makePlan(pass: Pass): Promise<LoopPlan> {
     const { target, readPod } = this.options;
     try {

@@ -2,7 +2,14 @@
 // whether it only serves the other pods, and whether its own controller is already moving it.
 import type { Pod } from '@gardener-inplace/api';
 import { cordonTaint, matches, tolerates } from '@gardener-inplace/api/internal';
-import { controllerOf, groupByNonEmptyKey, lazy, memoized, podName } from '../objects/helpers.js';
+import {
+  controllerOf,
+  groupByNonEmptyKey,
+  isTerminating,
+  lazy,
+  memoized,
+  podName,
+} from '../objects/helpers.js';
 import { sortByNamespaceAndName } from '../objects/read.js';
 import { requirePodSelector } from '../policy/pod-selector.js';
 
@@ -29,7 +36,7 @@ export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): reado
     pods.some((pod) => staysBecause(pod, cordonedSince) === 'returned' && !servesItsNode(pod));
   return pods
     .filter((pod) => staysBecause(pod, cordonedSince) === undefined)
-    .filter((pod) => !(mayMountsStayInUse && servesItsNode(pod)))
+    .filter((pod) => !(mayMountsStayInUse && isRunningMount(pod)))
     .sort(byPriorityThenName);
 }
 
@@ -46,8 +53,11 @@ export function selectedPods(pods: readonly Pod[], text: string | undefined): re
   const leavesOrdinaryPod = pods.some(
     (pod) => !isSelected(pod) && staysBecause(pod) === undefined && !servesItsNode(pod),
   );
-  return leavesOrdinaryPod ? selected.filter((pod) => !servesItsNode(pod)) : selected;
+  return leavesOrdinaryPod ? selected.filter((pod) => !isRunningMount(pod)) : selected;
 }
+
+/** A mount pod that is terminating is always waited for, because it may still be writing data. */
+const isRunningMount = (pod: Pod): boolean => servesItsNode(pod) && !isTerminating(pod);
 
 function byPriorityThenName(a: Pod, b: Pod): number {
   const difference = (b.spec?.priority ?? 0) - (a.spec?.priority ?? 0);

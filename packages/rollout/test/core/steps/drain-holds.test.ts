@@ -2,6 +2,7 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
+import { podsToDrain } from '../../../src/drain.js';
 import type { PoolPolicy } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { first, type Rollout } from '../../stories/world.js';
@@ -193,6 +194,16 @@ describe('a drain skips no pod', () => {
     pool.after(1);
     expect(pool.pods).toEqual([]);
   });
+});
+
+it.each<[string, Pod, string | undefined]>([
+  ['a pod that has come back', toleratingJob, undefined],
+  ['a pod that drainPodSelector leaves', web, 'app=mount'],
+])('a drain waits for a terminating mount pod beside %s', (_, other, selector) => {
+  const metadata = { labels: { app: 'mount' }, deletionTimestamp: '2026-11-30T12:02:00Z' };
+  const ending = { ...mount, metadata: { ...mount.metadata, ...metadata } };
+  const leaving = podsToDrain([other, ending], '2026-11-30T12:00:00Z', selector);
+  expect(leaving.map(nameOf)).toEqual(['mount']);
 });
 
 it.each<[string, readonly Pod[], readonly string[]]>([
