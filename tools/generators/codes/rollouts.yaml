@@ -58,7 +58,7 @@
       meaning: >-
         In `drain-check` and `simulate`: the pool may take more nodes at once than the cluster or a zone can spare, so evicted pods
         may stay Pending.
-      fix: Lower `maxUnavailable`, or add nodes.
+      fix: Lower `maxUnavailable`, limit each zone with `maxUnavailablePer`, or add nodes.
 
 - heading: '## Findings of drain-check'
   intro: |

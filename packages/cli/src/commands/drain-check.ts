@@ -57,7 +57,7 @@ export async function execute(call: Call): Promise<number> {
   const targets = selectDrainTargets(call, loaded, policy);
   noteMissingVolumes(call, loaded);
   requirePods(call, loaded);
-  if (!listPoolsWithoutPolicy(targets).every(showsItsPolicy)) {
+  if (!listPoolsWithoutPolicy(targets).every(isInPlacePool)) {
     writeLine(
       call.stderr,
       'note: nodes do not show the drain timeout; set drainTimeout and onDrainTimeout: force with --policy to check grace periods against it',
@@ -89,11 +89,11 @@ function listPoolsWithoutPolicy(targets: readonly DrainTarget[]): readonly (Pool
   return [...new Set(withoutPolicy.map(({ pool }) => pool))];
 }
 
-/** The nodes of such a pool lack a policy only if that is invalid. */
-const showsItsPolicy = (pool: Pool | undefined): pool is Pool => pool?.kind === 'inplacepool';
+/** An InPlacePool shows its policy, so its nodes lack one only if that is invalid. */
+const isInPlacePool = (pool: Pool | undefined): pool is Pool => pool?.kind === 'inplacepool';
 
 const describeInvalidPolicy = ({ name }: Pool): string =>
-  `the policy of pool ${name} is invalid, so no update starts, and the default policy was checked instead; explain names the error`;
+  `the policy of pool ${name} is invalid, so no update starts, and the default policy was checked instead; kubectl inplace explain ${name} names the error`;
 
 function parseFailOn({ flags: { 'fail-on': failOn = 'blocks' } }: Call): Effects {
   const effects = effectsByFailOn.get(failOn);
@@ -179,11 +179,11 @@ function checkDrains(
     risks,
     affectedNodes: [...new Set(affectedNodes)],
     notes: [...notes],
-    invalidPools: listPoolsWithoutPolicy(targets).filter(showsItsPolicy),
+    invalidPools: listPoolsWithoutPolicy(targets).filter(isInPlacePool),
   };
 }
 
-/** Counts the spare nodes of each checked pool. A single node that the user has named has none. */
+/** Counts the spare nodes of each checked pool. That is skipped if the user names one node. */
 function checkRoom(
   call: Call,
   { objects }: LoadedPools,
@@ -203,7 +203,8 @@ function checkRoom(
     const policy = pool.policy(userPolicy);
     const members = pool.members().map(({ name }) => name);
     const limit = pool.waveLimit(policy, pool.mayBeConducted && isBeingRolled(objects, pool.name));
-    const room = findRoom(call, objects, { members, pending, policy, limit });
+    const podHolds = group.find((target) => target.podHolds !== 'none')?.podHolds;
+    const room = findRoom(call, objects, { members, pending, policy, podHolds, limit });
     return { namespace: pool.namespace, pool: pool.name, ...room };
   });
 }
@@ -225,7 +226,7 @@ function summarize(
   const isAllClear = check.risks.length === 0 && !lacksRoom && !hasInvalidPool;
   const sentences = [
     `Checked ${counted(check.targets.length, 'node')}.`,
-    isAllClear ? describeAllClear(call, loaded, check) : undefined,
+    isAllClear ? describeAllClear(call, loaded, check, room) : undefined,
     check.risks.length > 0 ? describeAffected(check) : undefined,
     lacksRoom ? 'A wave may take more nodes than the cluster can spare.' : undefined,
     hasInvalidPool ? 'An invalid policy blocks the rollout.' : undefined,
@@ -238,7 +239,12 @@ function summarize(
  * Says that nothing was found, and what the check had to do without. The notes on stderr are easy
  * to miss, and "No problems found" alone would look like a complete check.
  */
-function describeAllClear({ flags }: Call, { objects }: LoadedPools, check: DrainCheck): string {
+function describeAllClear(
+  { flags }: Call,
+  { objects }: LoadedPools,
+  check: DrainCheck,
+  room: readonly PoolRoom[],
+): string {
   const gaps = [...(objects.gaps ?? [])];
   if (flags.filename !== undefined && !objects.budgets?.length) {
     gaps.push('the files contain no PodDisruptionBudget');
@@ -246,6 +252,7 @@ function describeAllClear({ flags }: Call, { objects }: LoadedPools, check: Drai
   if (check.notes.some((note) => note.startsWith('not checked:'))) {
     gaps.push('some pods were not checked');
   }
+  if (room.some(({ spare }) => spare === undefined)) gaps.push('the room is unknown');
   return gaps.length === 0
     ? 'No problems found.'
     : `No problems found, but the check may be incomplete: ${gaps.join('; ')}.`;

@@ -104,12 +104,14 @@ function checkPendingDrains(
   const [member] = members;
   if (pending.length === 0 || member === undefined) return { risks: [] };
 
+  const rules = drainRulesOf(member, policy, isConducted);
   return {
-    risks: findDrainRisks(call, objects, pending, drainRulesOf(member, policy, isConducted)),
+    risks: findDrainRisks(call, objects, pending, rules),
     room: findRoom(call, objects, {
       members: members.map(({ name }) => name),
       pending,
       policy,
+      podHolds: rules.podHolds,
       limit: pool.waveLimit(policy, isConducted),
     }),
   };

@@ -10,10 +10,10 @@ import {
 import type { Call } from '../command-line/command.js';
 import { counted } from '../output/summarize.js';
 import type { ClusterObjects } from './cluster-objects.js';
-import { createFeatureReader } from './drain-risks.js';
+import { createFeatureReader, type DrainRules } from './drain-risks.js';
 
 /** The nodes of one rollout, by name, and its rules. */
-interface DrainedNodes {
+interface DrainedNodes extends Pick<DrainRules, 'podHolds'> {
   readonly members: readonly string[];
   readonly pending: readonly string[];
   readonly policy: PoolPolicy;
@@ -45,6 +45,7 @@ export function formatRoom(
   const { nodes = 0, spare, zones = [], tiedPods = 0, unknown, assumes, warning } = room;
   const subject = title === undefined ? 'Room' : `Room for pool ${title}`;
   if (spare === undefined) return [`${subject}: unknown, because ${unknown.join('; ')}.`];
+  if (nodes === 0) return [`${subject}: none of the nodes to drain is in service.`];
 
   const verb = unknown.length === 0 ? 'can spare' : 'can perhaps spare';
   const lines = [
@@ -54,7 +55,7 @@ export function formatRoom(
     const counts = zones.map(
       (each) => `${formatSpare(each)} of ${each.nodes} in ${each.zone || 'no zone'}`,
     );
-    lines.push(`  By zone: ${listed(counts, isWide ? Infinity : maxListedZones)}.`);
+    lines.push(`  In each zone at most: ${listed(counts, isWide ? Infinity : maxListedZones)}.`);
   }
   lines.push(`  Assumes ${assumes}.`);
   if (unknown.length > 0) lines.push(`  Unknown: ${unknown.join('; ')}.`);
@@ -62,7 +63,9 @@ export function formatRoom(
     lines.push('  No maxUnavailable is known; to check one, pass it with --policy.');
   }
   if (tiedPods > 0) {
-    lines.push(`  Leaves out ${counted(tiedPods, 'pod')} that can run on only one node.`);
+    lines.push(
+      `  Leaves out ${counted(tiedPods, 'pod')} that can run on only one node, or may return to a cordoned one.`,
+    );
   }
   if (warning === undefined) return lines;
   return [...lines, `  ${warning.code}: ${warning.detail}`, `  help: ${warning.help}`];

@@ -150,6 +150,13 @@ describe.each(['drain-check', 'simulate'])(
   },
 );
 
+it('drain-check gives no all-clear if it could not count the room', async () => {
+  const unsized = plainNodes.map((node) => ({ ...node, status: { conditions: [ready] } }));
+  const objects = [...unsized, inPlacePool({}), ...replicas('web', names)];
+  const { stdout } = await withFiles('drain-check', 'gpu', '-f', objects);
+  expect(stdout).toMatch(/may be incomplete: .*the room is unknown/);
+});
+
 describe('simulate, on what costs most time', () => {
   const budget = (app: string, maxUnavailable: number) => ({
     apiVersion: 'policy/v1',

@@ -20,7 +20,7 @@ import { withOurAnnotation } from './do-not-disturb.js';
 import { gatherDrainFacts, noFeatures, podNodeName } from './facts.js';
 import { findJobRisks, listJobs } from './jobs.js';
 import { readVolumes } from './local-volumes.js';
-import { isAwaitedToItsEnd } from './pod-holds.js';
+import { isAwaitedJob, isAwaitedToItsEnd } from './pod-holds.js';
 import { indexPods, podsToDrain, selectedPods, servesItsNode } from './pods.js';
 import { assessPod, checkDoNotDisturb, type DrainFacts, type DrainRisk } from './risks.js';
 import { replaceOversizedPods } from './room/oversized.js';
@@ -119,7 +119,10 @@ export function checkDrain(
   return [
     ...[...drains.values()].flatMap((pods) => findPodRisks(pods, facts)),
     ...findHoldsOfStayingPods(drains, podsOn, facts),
-    ...findRoomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
+    ...findRoomRisks(
+      { ...cluster, drains: withoutAwaitedJobs(drains, facts), requiredFeatures, onNote },
+      facts,
+    ),
     // Jobs are checked on the original pods. `replaceOversizedPods` removes the containers of a
     // large pod, and those name the devices that a job uses.
     ...findJobRisks(readOnce(objects, listJobs, checkedObjects.pods), {
@@ -128,6 +131,14 @@ export function checkDrain(
       now: facts.now,
     }),
   ];
+}
+
+function withoutAwaitedJobs(
+  drains: ReadonlyMap<string, readonly Pod[]>,
+  { holdOf }: DrainFacts,
+): ReadonlyMap<string, readonly Pod[]> {
+  const isEvicted = (pod: Pod): boolean => !isAwaitedJob(holdOf(pod));
+  return new Map([...drains].map(([node, pods]) => [node, pods.filter(isEvicted)]));
 }
 
 /** Says which pods the nodes do not wait for, where a user may expect otherwise. */

@@ -183,6 +183,10 @@ export const isUnlimited = ({ timeout }: PodHold): boolean => timeout === Infini
 export const isAwaitedToItsEnd = (hold: PodHold): boolean =>
   isUnlimited(hold) && hold.expiresAt === Infinity;
 
+/** Whether the pod finishes on its node, and so needs no other. */
+export const isAwaitedJob = (hold: PodHold | undefined): boolean =>
+  hold !== undefined && hold.isJob && isAwaitedToItsEnd(hold);
+
 /** Says how a user ends a wait that has no limit. */
 export function endHoldHelp({ cause }: PodHold): string {
   const release = `annotate it with ${safeToEvictAnnotation}=true`;

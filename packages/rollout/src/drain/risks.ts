@@ -12,7 +12,13 @@ import {
   safeToEvictAnnotation,
 } from './do-not-disturb.js';
 import { graceMillisecondsOf } from './grace.js';
-import { endHoldHelp, isAwaitedToItsEnd, isUnlimited, type PodHold } from './pod-holds.js';
+import {
+  endHoldHelp,
+  isAwaitedJob,
+  isAwaitedToItsEnd,
+  isUnlimited,
+  type PodHold,
+} from './pod-holds.js';
 import { needsReplacement, servesItsNode } from './pods.js';
 
 /** A pod that a drain will disrupt, or that will hold the drain up. */
@@ -174,8 +180,8 @@ const servingPodChecks: readonly RiskCheck[] = [checkDoNotDisturb, checkGracePer
 /** Lists the risks of a pod that has to leave its node. */
 export function assessPod(pod: Pod, facts: DrainFacts): readonly PodRisk[] {
   // Nothing else can happen to a job that is never evicted.
-  const hold = findEndlessHold(pod, facts);
-  if (hold?.isJob === true) return [describeWait(hold)];
+  const hold = facts.holdOf(pod);
+  if (hold !== undefined && isAwaitedJob(hold)) return [describeWait(hold)];
 
   return chooseChecks(pod)
     .map((check) => check(pod, facts))
@@ -268,12 +274,6 @@ function canOperatorMove(pod: Pod, facts: DrainFacts): boolean {
 }
 
 // Pods that need time to leave
-
-/** Returns the pod's hold if its node waits until the pod is gone. */
-function findEndlessHold(pod: Pod, { holdOf }: DrainFacts): PodHold | undefined {
-  const hold = holdOf(pod);
-  return hold !== undefined && isAwaitedToItsEnd(hold) ? hold : undefined;
-}
 
 function describeWait(hold: PodHold): PodRisk {
   const { pod, cause, why, isJob } = hold;

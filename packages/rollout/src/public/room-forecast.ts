@@ -1,5 +1,5 @@
 // Compares the nodes that a cluster can spare with the nodes that a pool's rollout takes at once.
-import type { Input, ObjectMeta, Pod } from '@gardener-inplace/api';
+import { type Input, marks, type ObjectMeta, type Pod } from '@gardener-inplace/api';
 import { cordonTaint } from '@gardener-inplace/api/internal';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { limitText, maxSlots } from '../core/gates/limit.js';
@@ -7,7 +7,12 @@ import { findActiveSetAside, takesNoSlot } from '../core/record/set-aside.js';
 import { areAllNodesKnown, type NodeObjects, readNodeObjects } from '../drain/cluster.js';
 import { noFeatures } from '../drain/facts.js';
 import { readVolumes } from '../drain/local-volumes.js';
-import { podHoldRulesOf, readPodHold } from '../drain/pod-holds.js';
+import {
+  isAwaitedJob,
+  podHoldRulesOf,
+  type PodHoldScope,
+  readPodHold,
+} from '../drain/pod-holds.js';
 import { buildClusterModel, type ClusterModel } from '../drain/room/cluster-model.js';
 import type { NodeInfo } from '../drain/room/node-info.js';
 import { replaceOversizedPods } from '../drain/room/oversized.js';
@@ -24,6 +29,8 @@ interface RoomQuestion {
   /** The names of those that are to be drained. */
   readonly pending: readonly string[];
   readonly policy: PoolPolicy;
+  /** The pods for which the nodes wait. Default: `none`. */
+  readonly podHolds?: PodHoldScope | undefined;
   /** Undefined if the objects do not show the pool's limit. */
   readonly limit: WaveLimit | undefined;
   /** The objects that may say which nodes are set aside. */
@@ -48,7 +55,7 @@ interface RoomWarning {
 }
 
 const assumes =
-  'no autoscaler, preemption or other rollout, and no rules between pods such as anti-affinity';
+  'no autoscaler, preemption, disruption budget or other rollout, and no rules between pods such as anti-affinity';
 
 /** Pass the objects of the whole cluster, because the nodes of other pools offer room too. */
 export function forecastRoom(objects: NodeObjects, question: RoomQuestion): RoomForecast {
@@ -64,10 +71,12 @@ export function forecastRoom(objects: NodeObjects, question: RoomQuestion): Room
 
   const nodes = findNodes(cluster, pending);
   const inService = nodes.filter((node) => !isOutOfService(node));
+  const holdRules = podHoldRulesOf(policy, question.podHolds ?? 'none');
   const room = countSpareNodes(cluster, {
     inService,
     outOfService: nodes.filter(isOutOfService),
     podSelector: policy.drainPodSelector,
+    endsInPlace: (pod) => isAwaitedJob(readPodHold(pod, holdRules)),
     enough: Math.max(maxSlots, limit ? limit.value + limit.surge : 0),
   });
   if (room === undefined) return { unknown: ['counting would take too long'], ...facts };
@@ -81,15 +90,9 @@ export function forecastRoom(objects: NodeObjects, question: RoomQuestion): Room
       room,
       limit,
       countOutages(cluster, question),
-      measureWaves(inService, policy, limit, createHoldTest(cluster, policy)),
+      measureWaves(inService, policy, limit),
     );
   return { ...room, unknown, ...facts, ...(warning && { warning }) };
-}
-
-/** Returns a function that says whether a node waits for a pod in any kind of pool. */
-function createHoldTest(cluster: ClusterModel, policy: PoolPolicy): (node: NodeInfo) => boolean {
-  const rules = podHoldRulesOf(policy, 'all');
-  return ({ name }) => cluster.podsOn(name).some((pod) => readPodHold(pod, rules) !== undefined);
 }
 
 function findMissingData({ nodes, pods, nodesByName }: ClusterModel): string | undefined {
@@ -129,7 +132,8 @@ function findWarning(
   measureWave: (slots: number) => LargestWave,
 ): RoomWarning | undefined {
   const slotsAt = (limit: number): number => Math.max(0, limit + surge - outages);
-  const excess = describeExcess(room, measureWave(slotsAt(value)));
+  const wave = measureWave(slotsAt(value));
+  const excess = describeExcess(room, wave);
   if (excess === undefined) return undefined;
 
   let safeValue = Math.min(value - 1, room.spare + outages);
@@ -138,23 +142,35 @@ function findWarning(
 
   const setting =
     key === 'maxUnavailable' ? limitText({ maxUnavailable: value, surge }) : `${key} (${value})`;
+  const lower = `${adviseZoneLimit(room, wave)}lower ${key} to ${safeValue}`;
   return {
     code: 'WAVE_TOO_LARGE',
     detail: `${setting} ${excess}`,
     help: canLower
-      ? `lower ${key} to ${safeValue} or add nodes, or evicted pods may stay Pending until a node is back`
+      ? `${lower} or add nodes, or evicted pods may stay Pending until a node is back`
       : 'add a node, or evicted pods may stay Pending until their node is back',
   };
 }
 
+/** Begins the advice if only single zones lack room. Otherwise the result is empty. */
+function adviseZoneLimit(room: SpareNodes, wave: LargestWave): string {
+  if (exceedsCluster(room, wave)) return '';
+
+  const perZone = Math.min(...room.zones.map(({ spare }) => spare));
+  return `set maxUnavailablePer to {${marks.zone}: ${perZone}}, `;
+}
+
+const exceedsCluster = ({ spare, shortage }: SpareNodes, { total }: LargestWave): boolean =>
+  total > spare && shortage !== undefined;
+
 /** Says where a wave takes more nodes than can be spared, as a phrase that follows the limit. */
-function describeExcess(room: SpareNodes, { total, byZone }: LargestWave): string | undefined {
+function describeExcess(room: SpareNodes, wave: LargestWave): string | undefined {
   const phrase = (away: number, place: string, { spare, shortage }: SpareCount): string =>
     `lets ${counted(away, 'node')}${place} be unavailable at once, but ${spare === 0 ? 'none' : `only ${spare}`} can be spared (${shortage})`;
 
-  if (total > room.spare && room.shortage !== undefined) return phrase(total, '', room);
+  if (exceedsCluster(room, wave)) return phrase(wave.total, '', room);
   for (const each of room.zones) {
-    const away = byZone.get(each.zone) ?? 0;
+    const away = wave.byZone.get(each.zone) ?? 0;
     const place = each.zone ? ` in zone ${each.zone}` : ' without a zone';
     if (away > each.spare) return phrase(away, place, each);
   }

@@ -7,7 +7,7 @@ import { type NodeGroupLimit, takeWithinLimits } from '../drain/room/spare-nodes
 import { computeDeploymentLimits } from '../drivers/machines/deployment-limits.js';
 import { budgetOf } from '../drivers/machines/limit-use.js';
 import { memberNodeName, type PoolView } from '../drivers/machines/view.js';
-import { countWhere, own, zoneOf } from '../objects/helpers.js';
+import { own, zoneOf } from '../objects/helpers.js';
 import { type PoolPolicy, resolvePolicy, settingOf } from '../policy/policy.js';
 
 /** The limit of a pool. */
@@ -35,7 +35,8 @@ export function waveLimitOfPolicy(
   const value = { controller: automatic, conductor: Math.min(automatic, manual), user: manual }[
     selection
   ];
-  const key = value === automatic ? 'maxUnavailable' : 'manualMaximumParallel';
+  const isManualLimit = selection !== 'controller' && value === policy.manualMaximumParallel;
+  const key = isManualLimit ? 'manualMaximumParallel' : 'maxUnavailable';
   return { key, value, surge: 0, isManual: selection === 'user', groups: [] };
 }
 
@@ -59,38 +60,27 @@ export interface LargestWave {
 }
 
 /**
- * Returns a function that applies the pool's other limits and its order to a number of slots.
- *
- * @param isHeld whether a node waits for a pod. It goes last, however that unbalances the zones.
+ * Returns a function that applies the pool's other limits to a number of slots. The order
+ * `zone-balanced` is no limit, because a zone whose nodes cannot start leaves its slots to others.
  */
 export function measureWaves(
   nodes: readonly NodeInfo[],
   policy: PoolPolicy,
   { groups, isManual }: WaveLimit,
-  isHeld: (node: NodeInfo) => boolean,
 ): (slots: number) => LargestWave {
   const limits = [...groups, ...listLimitsByLabel(nodes, policy)];
-  const order = isManual ? undefined : settingOf(policy, 'order');
-  const zones = [...groupBy(nodes, (node) => zoneOf(node.object))]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([zone, members]) => ({
-      zone,
-      size: members.length,
-      heldCount: countWhere(members, isHeld),
-      limit: takeWithinLimits(members, limits).length,
-    }));
-  const poolLimit =
-    order === 'zone-by-zone'
-      ? Math.max(0, ...zones.map(({ limit }) => limit))
-      : takeWithinLimits(nodes, limits).length;
+  const zoneLimits = [...groupBy(nodes, (node) => zoneOf(node.object))].map(
+    ([zone, members]) => [zone, takeWithinLimits(members, limits).length] as const,
+  );
+  const goesZoneByZone = !isManual && settingOf(policy, 'order') === 'zone-by-zone';
+  const poolLimit = goesZoneByZone
+    ? Math.max(0, ...zoneLimits.map(([, limit]) => limit))
+    : takeWithinLimits(nodes, limits).length;
 
   return (slots) => {
     const total = Math.min(slots, poolLimit);
-    const peaks = order === 'zone-balanced' ? findPeaks(zones, total) : [];
-    const byZone = zones.map(
-      ({ zone, limit }, index) => [zone, peaks[index] ?? Math.min(total, limit)] as const,
-    );
-    return { total, byZone: new Map(byZone) };
+    const byZone = new Map(zoneLimits.map(([zone, limit]) => [zone, Math.min(total, limit)]));
+    return { total, byZone };
   };
 }
 
@@ -114,40 +104,4 @@ function listLimitsByLabel(
       1,
     ),
   ];
-}
-
-interface Zone {
-  readonly size: number;
-  /** How many of its nodes wait for a pod. */
-  readonly heldCount: number;
-  readonly limit: number;
-}
-
-/** Returns the most nodes that a wave takes from each zone, if the held nodes go last. */
-function findPeaks(zones: readonly Zone[], slots: number): readonly number[] {
-  const free = zones.map((zone) => ({ ...zone, size: zone.size - zone.heldCount }));
-  const held = zones.map((zone) => ({ ...zone, size: zone.heldCount }));
-  const heldPeaks = balanceZones(held, slots);
-  return balanceZones(free, slots).map((peak, index) => Math.max(peak, heldPeaks[index] ?? 0));
-}
-
-/** The zones take turns by name, so the zones that finish last can get more than their share. */
-function balanceZones(zones: readonly Zone[], slots: number): readonly number[] {
-  const counts = zones.map(({ size, limit }) => ({ left: size, limit, inWave: 0, peak: 0 }));
-  let freeSlots = 0;
-  while (freeSlots < slots) {
-    freeSlots = slots;
-    for (const zone of counts) zone.inWave = 0;
-    while (freeSlots > 0) {
-      const open = counts.filter(({ left, inWave, limit }) => left > 0 && inWave < limit);
-      if (open.length === 0) break;
-      for (const zone of open.slice(0, freeSlots)) {
-        zone.left -= 1;
-        zone.inWave += 1;
-        zone.peak = Math.max(zone.peak, zone.inWave);
-        freeSlots -= 1;
-      }
-    }
-  }
-  return counts.map(({ peak }) => peak);
 }

@@ -3,6 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { podSelectsNode } from '@gardener-inplace/api/internal';
 import { indexTiedClaims } from '../local-volumes.js';
+import { toleratesCordon } from '../pods.js';
 import { volumeClaimsOf } from '../volumes.js';
 import type { ClusterModel } from './cluster-model.js';
 import type { NodeInfo } from './node-info.js';
@@ -31,8 +32,10 @@ export class Demands {
     this.claimsTiedTo = indexTiedClaims(volumes);
   }
 
-  /** Returns undefined for a pod that is tied to its node, because no room would help it. */
+  /** Returns undefined for a pod that is tied to its node, or may return despite the cordon. */
   of(pod: Pod): Demand | undefined {
+    if (toleratesCordon(pod)) return undefined;
+
     const node = this.cluster.nodesByName.get(pod.spec?.nodeName ?? '');
     if (node !== undefined && this.hasTiedVolume(pod, node)) return undefined;
 

@@ -3,7 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/internal';
 import { compareStrings, controllerOf, podName, zoneOf } from '../../objects/helpers.js';
-import { selectedPods, staysBecause, toleratesCordon } from '../pods.js';
+import { selectedPods, staysBecause } from '../pods.js';
 import type { ClusterModel } from './cluster-model.js';
 import { type Demand, Demands } from './demands.js';
 import { maximumSteps } from './effort.js';
@@ -16,7 +16,7 @@ import { listWorstOrders, type Loads } from './worst-orders.js';
 export interface SpareCount {
   /** The nodes that are in service and are to be drained. */
   readonly nodes: number;
-  /** How many of them can be away at once, whichever they are. */
+  /** How many of them can be away at once, if they are those whose absence hurts most. */
   readonly spare: number;
   /** The count has stopped at `spare`, and more nodes may be spare. */
   readonly isAtLeast?: true;
@@ -27,7 +27,7 @@ export interface SpareCount {
 export interface SpareNodes extends SpareCount {
   /** `spare` assumes that no zone exceeds its own count. Nodes without a zone have the zone ''. */
   readonly zones: readonly (SpareCount & { readonly zone: string })[];
-  /** The pods that can run only on their own node. They wait for it, and are not counted. */
+  /** The pods that can run only on their own node, or may return to it. They are not counted. */
   readonly tiedPods: number;
   /** What the count had to do without. */
   readonly unknown: readonly string[];
@@ -46,6 +46,8 @@ interface Drains {
   /** The other nodes. They offer no room, and their pods need some. */
   readonly outOfService: readonly NodeInfo[];
   readonly podSelector: string | undefined;
+  /** Whether the pod's node waits until the pod has finished. */
+  readonly endsInPlace: (pod: Pod) => boolean;
   /** The count stops at this number of nodes, because large waves take long to try. */
   readonly enough: number;
 }
@@ -62,10 +64,12 @@ interface Count extends Pick<Drains, 'enough'> {
 
 /** Returns undefined if the count would take too long. */
 export function countSpareNodes(cluster: ClusterModel, drains: Drains): SpareNodes | undefined {
-  const { inService, outOfService, podSelector, enough } = drains;
+  const { inService, outOfService, podSelector, endsInPlace, enough } = drains;
   const demands = new Demands(cluster);
   const movingPodsOn = (node: NodeInfo): readonly Pod[] =>
-    selectedPods(cluster.podsOn(node.name), podSelector).filter(needsAnotherNode);
+    selectedPods(cluster.podsOn(node.name), podSelector).filter(
+      (pod) => isCreatedAgain(pod) && !endsInPlace(pod),
+    );
   const listDemands = (pods: readonly Pod[]): readonly Demand[] =>
     pods.flatMap((pod) => (isOutOfSteps(cluster) ? [] : (demands.of(pod) ?? [])));
 
@@ -106,14 +110,14 @@ function searchPoolAndZones(count: Count, loads: Loads): SpareCount & Pick<Spare
   };
 }
 
-/** A pod without a controller is not created again, and one that tolerates a cordon can return. */
-function needsAnotherNode(pod: Pod): boolean {
-  const isCreatedAgain = controllerOf(pod) !== undefined;
-  return isCreatedAgain && staysBecause(pod) === undefined && !toleratesCordon(pod);
-}
+const isCreatedAgain = (pod: Pod): boolean =>
+  controllerOf(pod) !== undefined && staysBecause(pod) === undefined;
 
-const awaitsScheduler = (pod: Pod): boolean =>
-  pod.status?.phase === 'Pending' && needsAnotherNode(pod);
+/** The scheduler ignores a gated pod, such as one in Kueue's queue. */
+function awaitsScheduler(pod: Pod): boolean {
+  const isGated = pod.status?.conditions?.some(({ reason }) => reason === 'SchedulingGated');
+  return pod.status?.phase === 'Pending' && isCreatedAgain(pod) && isGated !== true;
+}
 
 const isOutOfSteps = ({ effort }: ClusterModel): boolean => effort.steps > maximumSteps;
 

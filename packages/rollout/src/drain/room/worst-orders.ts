@@ -30,7 +30,7 @@ export function* listWorstOrders(loads: Loads, effort: Effort): Iterable<readonl
       const largest = demands.reduce((a, b) =>
         requestOf(b, resource) > requestOf(a, resource) ? b : a,
       );
-      for (const lossOf of [lossOfResource(resource), lossOfPlaces(largest)]) {
+      for (const lossOf of [lossOfResource(resource), loadOf(resource), lossOfPlaces(largest)]) {
         effort.steps += loads.size;
         yield sortByLoss(loads, (node, load) => {
           const hasSuchPods = load.some((demand) => demand.hosts === hosts);
@@ -49,8 +49,13 @@ function sortByLoss(loads: Loads, lossOf: Loss): readonly NodeInfo[] {
 }
 
 function lossOfResource(resource: string): Loss {
-  return (node, load) =>
-    load.reduce((sum, demand) => sum + requestOf(demand, resource), freeOn(node, resource));
+  const requestedOn = loadOf(resource);
+  return (node, load) => requestedOn(node, load) + freeOn(node, resource);
+}
+
+/** Leaves out what is free, because scattered gaps may be of no use to any pod. */
+function loadOf(resource: string): Loss {
+  return (_, load) => load.reduce((sum, demand) => sum + requestOf(demand, resource), 0);
 }
 
 /** Counts the pods of this demand that a node has, or could take. */

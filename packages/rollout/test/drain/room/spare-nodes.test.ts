@@ -56,7 +56,7 @@ function forecast(cluster: Cluster): RoomForecast {
       pod(node, {
         ...each,
         metadata: { name: `${node}-${at}`, ...each.metadata },
-        status: { phase: node === '' ? 'Pending' : 'Running' },
+        status: { phase: node === '' ? 'Pending' : 'Running', ...each.status },
       }),
     );
   const allPods = [
@@ -73,6 +73,7 @@ function forecast(cluster: Cluster): RoomForecast {
       members,
       pending: members,
       policy,
+      podHolds: 'all',
       limit: waveLimitOfPolicy(policy, members.length, 'controller'),
       setAsideIn: [{ metadata: { annotations } }],
     },
@@ -84,6 +85,13 @@ const full: Machines = { count: 10, pods: cpus(8) };
 const twoMore: Machines = { count: 2, isInOtherPool: true };
 const tainted = { taints: [{ key: 'dedicated', effect: 'NoSchedule' }] } as const;
 const daemon = ownedBy('DaemonSet', 'agent');
+const markedJob = {
+  ...ownedBy('Job', 'train'),
+  annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' },
+};
+const gated = {
+  conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }],
+} as const;
 const gpu = { 'nvidia.com/gpu': '1' };
 const mounts = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
 const disk = (key: string, value: string): object => ({
@@ -135,6 +143,37 @@ describe('the number of spare nodes', () => {
       10,
       [full],
       { policy: { drainPodSelector: 'none' } },
+    ],
+    [
+      'does not move jobs that their nodes wait for',
+      10,
+      [{ count: 10, pods: cpus(8, {}, markedJob) }],
+    ],
+    [
+      'moves such jobs if the wait has a limit',
+      2,
+      [{ count: 10, pods: cpus(8, {}, markedJob) }],
+      { policy: { podHoldTimeout: '1h' } },
+    ],
+    [
+      'does not shrink with pods that a queue keeps from the scheduler',
+      2,
+      [full],
+      { pendingPods: cpus(5).map((each) => ({ ...each, status: gated })) },
+    ],
+    [
+      'is 0 if the pods of the fullest node fit nowhere',
+      0,
+      [
+        { count: 1, size: { cpu: '4' }, pods: cpus(2) },
+        { count: 1, size: { cpu: '4' }, pods: [...cpus(1), ...pods(1, { cpu: '2' })] },
+        { count: 1, size: { cpu: '8' }, pods: cpus(2) },
+        {
+          count: 1,
+          size: { cpu: '8' },
+          pods: [...pods(1, { cpu: '3' }), ...pods(1, { cpu: '4' })],
+        },
+      ],
     ],
     ['grows with the nodes of another pool', 4, [full, twoMore]],
     ['does not grow with cordoned nodes', 2, [full, { ...twoMore, spec: { unschedulable: true } }]],
@@ -203,6 +242,7 @@ describe('the number of spare nodes', () => {
   it.each<[string, object, readonly object[]]>([
     ['a local volume', mounts, [disk('kubernetes.io/hostname', 'b0')]],
     ['a selector for its node', { nodeSelector: { 'kubernetes.io/hostname': 'b0' } }, []],
+    ['a toleration for the cordon', { tolerations: [{ operator: 'Exists' }] }, []],
   ])('leaves out a pod with %s, and says so', (_, spec, volumes) => {
     const machines = [full, { count: 1, size: { cpu: '1' }, pods: cpus(1, spec) }];
     expect(forecast({ machines, volumes })).toMatchObject({ spare: 2, tiedPods: 1 });
@@ -250,14 +290,17 @@ describe('the warning about a wave', () => {
   const threeZones = [zonal('a'), zonal('b'), zonal('c')];
   const oneDown = [full, { count: 1, isDown: true }];
 
-  it.each([
-    [0, undefined],
-    [1, 'WAVE_TOO_LARGE'],
-  ])('with %i pods that hold each node of one of two zones is %s', (count, code) => {
-    const notebooks = pods(count, {}, {}, { ownerReferences: [] });
-    const held = { ...zonal('b'), pods: [...zonal('b').pods!, ...notebooks] };
-    const room = forecast({ machines: [zonal('a'), held], policy: { maxUnavailable: 2 } });
-    expect(room.warning?.code).toBe(code);
+  it('advises a limit for each zone, because a budget or a pod can upset their order', () => {
+    const { warning } = forecast({ machines: threeZones, policy: { maxUnavailable: 3 } });
+    expect(warning?.detail).toContain('3 nodes in zone a');
+    expect(warning?.help).toContain('set maxUnavailablePer to {topology.kubernetes.io/zone: 1}');
+  });
+
+  it.each<[PoolPolicy, string]>([
+    [{ maxUnavailable: 3 }, 'maxUnavailable'],
+    [{ maxUnavailable: 3, manualMaximumParallel: 3 }, 'manualMaximumParallel'],
+  ])('in a manual pool with %j names %s', (policy, key) => {
+    expect(waveLimitOfPolicy(policy, 10, 'user').key).toBe(key);
   });
 
   it('says what is short, and which limit fits', () => {
@@ -282,23 +325,13 @@ describe('the warning about a wave', () => {
     ],
     [
       'two nodes of a zone',
-      { machines: threeZones, policy: { maxUnavailable: 4 } },
+      { machines: threeZones, policy: { maxUnavailable: 2 } },
       '2 nodes in zone a',
     ],
     [
-      'a zone that is left for last',
-      { machines: threeZones, policy: { maxUnavailable: 2 } },
-      '2 nodes in zone c',
-    ],
-    [
       'one zone after another',
-      { machines: threeZones, policy: { maxUnavailable: 3, order: 'zone-by-zone' } },
-      '3 nodes in zone a',
-    ],
-    [
-      'an order that ignores zones',
-      { machines: threeZones, policy: { maxUnavailable: 3, order: 'oldest' } },
-      '3 nodes in zone a',
+      { machines: threeZones, policy: { maxUnavailable: 9, order: 'zone-by-zone' } },
+      '5 nodes in zone a',
     ],
     [
       'a node that is down, but set aside',
@@ -315,7 +348,6 @@ describe('the warning about a wave', () => {
       'a limit above the size of a pool that can be spared',
       { machines: [{ ...full, count: 2 }, twoMore], policy: { maxUnavailable: 5 } },
     ],
-    ['one node of each zone', { machines: threeZones, policy: { maxUnavailable: 3 } }],
     [
       'a limit for each zone',
       {
