@@ -27,13 +27,13 @@ export const clockSkewMilliseconds = 5000;
  * namespace and name. Terminating pods are included: the node is not empty until they are gone.
  *
  * @param cordonedSince RFC 3339. If given, pods that tolerate the cordon and were created after it
- *   are left out, and so are the mount pods that they may need.
+ *   are left out, and so are the mount pods if one of them has a volume claim.
  * @source machine-controller-manager, drain.go
  */
 export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): readonly Pod[] {
-  const mayMountsStayInUse =
-    cordonedSince !== undefined &&
-    pods.some((pod) => staysBecause(pod, cordonedSince) === 'returned' && !servesItsNode(pod));
+  const mayMountsStayInUse = pods.some(
+    (pod) => hasVolumeClaim(pod) && staysBecause(pod, cordonedSince) === 'returned',
+  );
   return pods
     .filter((pod) => staysBecause(pod, cordonedSince) === undefined)
     .filter((pod) => !(mayMountsStayInUse && isRunningMount(pod)))
@@ -54,6 +54,11 @@ export function selectedPods(pods: readonly Pod[], text: string | undefined): re
     (pod) => !isSelected(pod) && staysBecause(pod) === undefined && !servesItsNode(pod),
   );
   return leavesOrdinaryPod ? selected.filter((pod) => !isRunningMount(pod)) : selected;
+}
+
+function hasVolumeClaim({ spec }: Pod): boolean {
+  const volumes = spec?.volumes ?? [];
+  return volumes.some((volume) => (volume.persistentVolumeClaim ?? volume.ephemeral) !== undefined);
 }
 
 /** A mount pod that is terminating is always waited for, because it may still be writing data. */

@@ -47,7 +47,7 @@ function toTimestamp(time: string | Date | undefined): string | undefined {
  * sorted by priority, highest first, and then by namespace and name.
  *
  * @param cordonedSince if given, pods that tolerate the cordon and were created after it are left
- *   out, and so are the mount pods that they may need.
+ *   out, and so are the mount pods if one of them has a volume claim.
  * @param podSelector if given, only pods that it selects, as for the policy's `drainPodSelector`.
  */
 export function podsToDrain(

@@ -19,10 +19,11 @@ const mount = pod('mount', first, {
     annotations: { 'cluster-autoscaler.kubernetes.io/daemonset-pod': 'true' },
   },
 });
+const claim = { name: 'data', persistentVolumeClaim: { claimName: 'data' } };
 const toleratingJob: Pod = {
   ...job,
   metadata: { ...job.metadata, creationTimestamp: '2026-11-30T12:01:00Z' },
-  spec: { ...job.spec, tolerations: [{ operator: 'Exists' }] },
+  spec: { ...job.spec, tolerations: [{ operator: 'Exists' }], volumes: [claim] },
 };
 
 /** Plans until the node is cordoned, and no further. */
@@ -134,10 +135,17 @@ describe.each(drainingKinds)('a drain (%s)', (kind) => {
     expect(stateOf(pool)).toEqual({ pods: ['job'], isDrained: true });
   });
 
-  it('leaves a mount pod beside a pod that has come back despite the cordon, and ends', () => {
-    const returned = { ...toleratingJob, metadata: { ...toleratingJob.metadata, annotations: {} } };
+  it.each([
+    ['leaves a mount pod beside a returned pod with a volume', [claim], ['job', 'mount']],
+    ['evicts a mount pod beside a returned pod without one', [], ['job']],
+  ])('%s, and ends', (_, volumes, pods) => {
+    const returned = {
+      ...toleratingJob,
+      metadata: { ...toleratingJob.metadata, annotations: {} },
+      spec: { ...toleratingJob.spec, volumes },
+    };
     const pool = boundLate(kind, [web, returned, mount]).run(2);
-    expect(stateOf(pool)).toEqual({ pods: ['job', 'mount'], isDrained: true });
+    expect(stateOf(pool)).toEqual({ pods, isDrained: true });
   });
 
   it('keeps a mount pod beside a pod whose eviction is refused, however long that takes', () => {
