@@ -93,7 +93,7 @@ function listPoolsWithoutPolicy(targets: readonly DrainTarget[]): readonly (Pool
 const isInPlacePool = (pool: Pool | undefined): pool is Pool => pool?.kind === 'inplacepool';
 
 const describeInvalidPolicy = ({ name }: Pool): string =>
-  `the policy of pool ${name} is invalid, so no update starts, and the default policy was checked instead; kubectl inplace explain ${name} names the error`;
+  `the policy of pool ${name} is invalid, so no update starts, and the default policy was checked instead; the command explain names the error`;
 
 function parseFailOn({ flags: { 'fail-on': failOn = 'blocks' } }: Call): Effects {
   const effects = effectsByFailOn.get(failOn);

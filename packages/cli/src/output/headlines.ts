@@ -290,9 +290,9 @@ function asSentence(cause: string, pool: ReportedPool): string {
 }
 
 /** Whether the node's update has begun and has not failed. */
-function isUnderWay({ phase }: NodeReport): boolean {
+function isUnderWay({ phase, waitsFor }: NodeReport): boolean {
   if (phase === 'Failed') return false;
-  return phase === 'Selected' || holdsSlot(phase);
+  return phase === 'Selected' ? waitsFor !== 'HELD_BY_POD' : holdsSlot(phase);
 }
 
 const findNode = ({ report }: ReportedPool, name: string | undefined): NodeReport | undefined =>

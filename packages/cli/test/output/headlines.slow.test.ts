@@ -92,6 +92,15 @@ it('status has no sentence for a complete pool, and names a stopped pool first',
   expect(await output('status a')).toMatch(/^NAME /);
 });
 
+it('a selected node that waits for a pod is not being updated', async () => {
+  const pool = plainPool('os', { orchestrationType: 'Manual', policy: { maxUnavailable: 2 } });
+  const nodes = ['os-1', 'os-2'].map((name) => plainNode(name, pool, 'outdated'));
+  landscape = await startPlainCluster([pool, ...nodes]);
+  given.putPod('os-2')(landscape);
+  await output('select --all --yes');
+  expect(await output('status')).toMatch(/^os: updating\. .*, and os-1 is being updated\.\n/);
+});
+
 it("the first line stays short, however long the agent's message is", async () => {
   landscape = await after(inPlace({}, 1), failsWith('os-1', 'no space left, '.repeat(100)))();
   expect((await output('status')).indexOf('\n')).toBeLessThan(300);

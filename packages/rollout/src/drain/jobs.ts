@@ -263,12 +263,12 @@ function helpForJob(
   wouldMarkHelp: JobFacts['wouldMarkHelp'],
 ): string {
   const mark =
-    'the annotation inplace.gardener.cloud/do-not-disturb=true on its pods lets it finish';
+    'give its pods the annotation inplace.gardener.cloud/do-not-disturb=true to let it finish';
   const doesMarkHelp = pods.every(wouldMarkHelp);
   if (nodeNames.length > 1) {
     const help =
       'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then';
-    return doesMarkHelp ? `${help}; ${mark} too` : help;
+    return doesMarkHelp ? `${help}; or ${mark}` : help;
   }
 
   const remedy = doesMarkHelp ? mark : 'hold the node until it has finished';

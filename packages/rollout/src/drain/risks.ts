@@ -310,7 +310,7 @@ export function checkDoNotDisturb(pod: Pod, { now, holdOf }: DrainFacts): PodRis
       hold === undefined
         ? `${request}, but this drain does not wait for it`
         : `${request}, but is evicted after a wait of ${durationText(hold.timeout)}`,
-    help: `to let it finish, hold the node${hold === undefined ? '' : ' or raise podHoldTimeout'}`,
+    help: `to let it finish, hold the node${hold === undefined ? '' : ' or set a longer podHoldTimeout'}`,
   };
 }
 

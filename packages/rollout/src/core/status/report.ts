@@ -169,7 +169,7 @@ export function listDrainNotes(
     (pod) => staysBecause(pod, claim?.since) === 'returned' && holdOf(pod) === undefined,
   );
   const whyItStays =
-    'tolerates the cordon (node.kubernetes.io/unschedulable) and came back, so it stays';
+    'tolerates the cordon (node.kubernetes.io/unschedulable) and arrived after it, so it stays';
   return [
     ...summarizeRisks(risks),
     ...returnedPods.map((pod) => `pod ${podName(pod)} ${whyItStays}`),
