@@ -170,6 +170,16 @@ describe('drain-check without a finding', () => {
   const pod =
     'apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {nodeName: a, containers: []}\nstatus: {phase: Succeeded}\n';
   const budget = 'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\n';
+  const nodes = ['a', 'c']
+    .map((name) => `${node(name)}status: {allocatable: {cpu: '4', pods: '110'}}\n`)
+    .join('---\n');
+  const daemon = `apiVersion: v1
+kind: Pod
+metadata:
+  name: agent
+  ownerReferences: [{apiVersion: apps/v1, kind: DaemonSet, name: agent, uid: a, controller: true}]
+spec: {nodeName: a, containers: [{name: main}]}
+`;
   const tolerations = JSON.stringify(
     Array.from({ length: 2000 }, (_, index) => ({ key: `key-${index}` })),
   );
@@ -189,7 +199,7 @@ describe('drain-check without a finding', () => {
     const result = await runCommand([
       'drain-check',
       '-f',
-      folderWith({ 'nodes.yaml': node('a'), 'pods.yaml': pod, ...files }),
+      folderWith({ 'nodes.yaml': nodes, 'pods.yaml': daemon, ...files }),
     ]);
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining(end) });
   });
