@@ -57,7 +57,7 @@ export function formatRoom(
     );
     lines.push(`  In each zone at most: ${listed(counts, isWide ? Infinity : maxListedZones)}.`);
   }
-  lines.push(`  Assumes ${assumes}.`);
+  lines.push(`  This is an estimate. It assumes ${assumes}.`);
   if (unknown.length > 0) lines.push(`  Unknown: ${unknown.join('; ')}.`);
   if (room.maxUnavailable === undefined) {
     lines.push('  No maxUnavailable is known; to check one, pass it with --policy.');

@@ -150,6 +150,27 @@ describe.each(['drain-check', 'simulate'])(
   },
 );
 
+describe.each(['drain-check', 'simulate'])(
+  '%s in a cluster that is full of marked jobs',
+  (command) => {
+    const mark = { 'inplace.gardener.cloud/do-not-disturb': 'true' };
+    const jobs = replicas('train', names, '3', mark).map((each) => ({
+      ...each,
+      spec: { ...each.spec, restartPolicy: 'Never' },
+    }));
+
+    it.each([
+      ['needs no room for jobs that finish on their nodes', {}, false],
+      ['needs room for jobs that a timeout evicts', { podHoldTimeout: '1h' }, true],
+    ])('%s', async (_, policy, lacksRoom) => {
+      const objects = [...plainNodes, inPlacePool(policy), ...jobs];
+      const { stdout } = await withFiles(command, 'gpu', '-f', objects);
+      expect(stdout).toContain('Room for pool gpu');
+      expect(stdout.includes('may stay Pending')).toBe(lacksRoom);
+    });
+  },
+);
+
 it('drain-check gives no all-clear if it could not count the room', async () => {
   const unsized = plainNodes.map((node) => ({ ...node, status: { conditions: [ready] } }));
   const objects = [...unsized, inPlacePool({}), ...replicas('web', names)];

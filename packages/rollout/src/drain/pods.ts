@@ -61,7 +61,7 @@ function hasVolumeClaim({ spec }: Pod): boolean {
   return volumes.some((volume) => (volume.persistentVolumeClaim ?? volume.ephemeral) !== undefined);
 }
 
-/** A mount pod that is terminating is always waited for, because it may still be writing data. */
+/** A terminating mount pod serves no pod that stays, and may still be writing data. */
 const isRunningMount = (pod: Pod): boolean => servesItsNode(pod) && !isTerminating(pod);
 
 function byPriorityThenName(a: Pod, b: Pod): number {

@@ -142,22 +142,18 @@ function findWarning(
 
   const setting =
     key === 'maxUnavailable' ? limitText({ maxUnavailable: value, surge }) : `${key} (${value})`;
-  const lower = `${adviseZoneLimit(room, wave)}lower ${key} to ${safeValue}`;
+  const remedies = [`lower ${key} to ${safeValue}`];
+  if (!exceedsCluster(room, wave)) {
+    const perZone = Math.min(...room.zones.map(({ spare }) => spare));
+    remedies.unshift(`set maxUnavailablePer to {${marks.zone}: ${perZone}}`);
+  }
   return {
     code: 'WAVE_TOO_LARGE',
     detail: `${setting} ${excess}`,
     help: canLower
-      ? `${lower} or add nodes, or evicted pods may stay Pending until a node is back`
+      ? `${remedies.join(', ')} or add nodes, or evicted pods may stay Pending until a node is back`
       : 'add a node, or evicted pods may stay Pending until their node is back',
   };
-}
-
-/** Begins the advice if only single zones lack room. Otherwise the result is empty. */
-function adviseZoneLimit(room: SpareNodes, wave: LargestWave): string {
-  if (exceedsCluster(room, wave)) return '';
-
-  const perZone = Math.min(...room.zones.map(({ spare }) => spare));
-  return `set maxUnavailablePer to {${marks.zone}: ${perZone}}, `;
 }
 
 const exceedsCluster = ({ spare, shortage }: SpareNodes, { total }: LargestWave): boolean =>
