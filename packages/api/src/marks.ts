@@ -217,6 +217,11 @@ export const marks = {
    */
   reachedTarget: 'inplace.gardener.cloud/reached-target',
   /**
+   * Node annotation, set by `runNodeRollout`. The target that each rollout has reached, as
+   * `<namespace>/<Lease>=<target>`, separated by spaces. It keeps the last 50 rollouts.
+   */
+  reachedTargets: 'inplace.gardener.cloud/reached-targets',
+  /**
    * Node annotation, set by the controller. How many times in a row the agent reported success for
    * the wrong target.
    */

@@ -95,6 +95,8 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
     /** The warnings of `onWarning`, and those in the log that are not Events. */
     warnings: [] as string[],
     clock,
+    /** A client on the virtual clock, for another program beside this one. */
+    client: agent,
     annotate: (name: string, annotations: object) =>
       agent.patch(
         resources.nodes,
@@ -255,7 +257,10 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
   }
 
   async function actAsAgent(name: string, node: Node): Promise<void> {
-    const { phase } = decodeNode(node);
+    const { phase, marks: nodeMarks } = decodeNode(node);
+    const isForPool = nodeMarks.claim?.target.startsWith('pool:') === true;
+    if (program === 'runInPlacePools' && nodeMarks.claim !== undefined && !isForPool) return;
+
     const { revision } = assignmentOf(
       node,
       store.list(resources.inPlacePools) as unknown as InPlacePool[],

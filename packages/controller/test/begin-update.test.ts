@@ -42,6 +42,7 @@ it('a node that gets a new target just as its update begins is updated to that o
     onWarning: () => undefined,
     isStandingBy: () => false,
     wantedTarget: () => 'v3',
+    isForeign: () => false,
     countNodes: () => 1,
   };
   const requests = createNodeRequests(context, 'a');

@@ -22,9 +22,12 @@ export {
 export {
   adaptPlanToPool,
   choosePlanWarnings,
+  createForeignNodeCheck,
   isGardenerNode,
   reportAbandonedRollout,
+  rolloutIdOf,
 } from './drivers/nodes/labelled-pool.js';
+export { hasMarksOfProgram } from './drivers/nodes/snapshot.js';
 export { annotateRecord, type AnnotationChanges, readSharedLease } from './replicas/lease.js';
 export { annotateResignation, answerCompetitors, newReplica } from './replicas/replica.js';
 export { decideTurn, noteLeaseWrite, type Turn } from './replicas/turns.js';

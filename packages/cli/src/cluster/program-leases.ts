@@ -6,7 +6,7 @@ import { noteKeyPrefix, updatesLeaseOf } from '@gardener-inplace/controller/inte
 import { type KubeClient, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { leadersOf, type LeaseFacts } from '@gardener-inplace/rollout/machines';
-import { leaderLeases, type OpenCall } from '@gardener-inplace/rollout/internal';
+import { createForeignNodeCheck, leaderLeases, type OpenCall } from '@gardener-inplace/rollout/internal';
 import type { ClusterObjects, LapsedLease } from '../pools/cluster-objects.js';
 import type { LeasedSource } from '../pools/kinds/leased.js';
 import type { Cluster } from './cluster.js';
@@ -75,9 +75,10 @@ export async function readUpdatesLease(
   cluster: Cluster,
   source: LeasedSource,
 ): Promise<Pick<LeasedSource, 'lapsed' | 'openCalls'>> {
+  const isForeign = createForeignNodeCheck(source);
   const awaited = (source.nodes as readonly Node[]).filter((node) => {
     const { phase } = decodeNode(node);
-    return phase === 'Ready' || phase === 'Updating';
+    return (phase === 'Ready' || phase === 'Updating') && !isForeign(node);
   });
   if (awaited.length === 0) return {};
 

@@ -75,7 +75,7 @@ async function takeNextStep(start: NodeStart): Promise<StartResult> {
   const { context, requests } = start;
   const { signsOfLife, timeoutMilliseconds: timeout } = context;
   const node = await requests.read(context.stop);
-  if (node === undefined) return undefined;
+  if (node === undefined || context.isForeign(node)) return undefined;
 
   const { start: state, step } = decideStartStep(start.state, {
     node,

@@ -20,6 +20,7 @@ import {
   isGardenerNode,
   readSharedLease,
   reportAbandonedRollout,
+  rolloutIdOf,
 } from '@gardener-inplace/rollout/internal';
 import type { Step } from '../loop/driver.js';
 import { isRolloutOver } from '../loop/pool-status.js';
@@ -92,6 +93,7 @@ async function planPool(
   const target = abandonedTarget ?? ownTarget;
   const snapshot = {
     ...objects,
+    id: rolloutIdOf(pool.address),
     record,
     target,
     setAside,

@@ -30,13 +30,14 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
   /** API server that holds Nodes and Pods. */
   readonly client: KubeClient;
   /**
-   * A node with all of these labels belongs to the pool. At least one is required. Pools must not
-   * overlap.
+   * A node with all of these labels belongs to the pool. At least one is required. Rollouts that
+   * share nodes take turns.
    */
   readonly labels: Readonly<Record<string, string>>;
   /**
    * The Lease that holds the record, one per pool. It is created if it is missing. Its name is the
-   * pool's name in metrics and Events.
+   * pool's name in metrics and Events. The nodes note their target under the Lease's namespace and
+   * name, so with another Lease they are updated again.
    *
    * If you delete it, the rollout forgets the soak and the nodes that have disappeared. If no
    * active replica runs, it also forgets the replaced targets.
@@ -115,8 +116,8 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    * Whether a node runs the target, for example by its kubelet version. Default: whether a rollout
    * has updated it to the target.
    *
-   * The default compares the node's annotation `inplace.gardener.cloud/reached-target` with
-   * `target`.
+   * The default compares `target` with this rollout's entry in the node's annotation
+   * `inplace.gardener.cloud/reached-targets`.
    */
   readonly isUpdated?: ((node: Node & N, target: string) => boolean) | undefined;
   /**
@@ -134,7 +135,8 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    */
   readonly onApplied?: ((plan: NodesPlan, snapshot: NodesSnapshot) => void) | undefined;
   /**
-   * Called when an update or a request fails, the pool is empty, or it needs manual action.
+   * Called when an update or a request fails, the pool is empty, it waits for another rollout, or
+   * it needs manual action.
    * Default: they are written to standard error.
    */
   readonly onWarning?: ((text: string) => void) | undefined;

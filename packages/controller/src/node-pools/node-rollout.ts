@@ -1,6 +1,6 @@
 // `runNodeRollout`: runs the loop for a pool of nodes without Machines, beside the calls of its
 // option `update` and its other replicas.
-import { type Node, resources } from '@gardener-inplace/api';
+import { resources } from '@gardener-inplace/api';
 import { type Clock, systemClock } from '@gardener-inplace/kube-runtime';
 import type { NodesPlan, NodesSnapshot } from '@gardener-inplace/rollout';
 import { type AnnotationChanges, choosePlanWarnings } from '@gardener-inplace/rollout/internal';
@@ -147,7 +147,7 @@ class NodeRollout {
     // A standby's plan only reports an abandoned rollout, so its record was not stored.
     const hasStoredRecord = plan.record !== snapshot.record && !competingTargets.isStandingBy();
     if (hasStoredRecord) competingTargets.noteWrite('record', snapshot.target);
-    this.updates?.startDueUpdates(snapshot.target, snapshot.nodes as readonly Node[]);
+    this.updates?.startDueUpdates(snapshot);
 
     const { warnings, alertKey } = choosePlanWarnings(plan, this.lastAlertKey);
     for (const warning of warnings) callbacks.onWarning(warning);

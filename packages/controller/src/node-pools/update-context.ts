@@ -29,6 +29,8 @@ export interface UpdateContext extends UpdateOptions {
   readonly closing: AbortSignal;
   /** The target of the last plan. */
   readonly wantedTarget: () => string | undefined;
+  /** Whether the node has the marks of another rollout. */
+  readonly isForeign: (node: Node) => boolean;
   /** How many nodes this process is updating or waiting for. */
   readonly countNodes: () => number;
 }

@@ -2,8 +2,10 @@
 // it begins an attempt, calls `update`, and writes the outcome to the Node.
 import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
+import type { NodesSnapshot } from '@gardener-inplace/rollout';
 import {
   carryOutcome,
+  createForeignNodeCheck,
   decideResult,
   isDueForUpdate,
   noteStoppedAttempt,
@@ -28,6 +30,7 @@ export class Updates {
   /** The nodes whose task has begun its update. The other tasks are still waiting to begin. */
   private readonly busyNodes = new Set<string>();
   private wantedTarget: string | undefined;
+  private isForeign: UpdateContext['isForeign'] = () => true;
   /** Aborts when `close` is called, so that no further update begins. */
   private readonly closing = new AbortController();
   /** Aborts when the last update has ended, so that the notes are no longer renewed. */
@@ -52,15 +55,18 @@ export class Updates {
       stop,
       closing: this.closing.signal,
       wantedTarget: () => this.wantedTarget,
+      isForeign: (node) => this.isForeign(node),
       countNodes: () => this.tasks.size,
     };
   }
 
-  /** Takes the target and the nodes of a plan. A node is read again before it is updated. */
-  startDueUpdates(target: string, nodes: readonly Node[]): void {
-    this.wantedTarget = target;
-    for (const node of nodes) {
-      if (!this.tasks.has(nameOf(node)) && isDueForUpdate(node)) this.startTask(nameOf(node));
+  /** Takes the snapshot of a plan. A node is read again before it is updated. */
+  startDueUpdates(snapshot: NodesSnapshot): void {
+    this.wantedTarget = snapshot.target;
+    this.isForeign = createForeignNodeCheck(snapshot);
+    for (const node of snapshot.nodes as readonly Node[]) {
+      const isDue = isDueForUpdate(node) && !this.isForeign(node);
+      if (isDue && !this.tasks.has(nameOf(node))) this.startTask(nameOf(node));
     }
   }
 

@@ -17,7 +17,8 @@ export const noTaintOwner = '';
 
 /**
  * Node annotation, set by the controller. The pool that found the node outdated, on a node without
- * a Machine. Allows cleaning up after the node has left the pool.
+ * a Machine. Other rollouts leave the node's marks alone, and the pool removes them if the node
+ * leaves it.
  */
 export const poolAnnotation = 'inplace.gardener.cloud/candidate-of';
 

@@ -78,7 +78,7 @@ export interface NodeFacts {
    * not working. A conductor sets this for every node that does not count against its limit.
    */
   readonly isWorking: boolean;
-  /** Another InPlacePool has taken the node out of service, and judges its health meanwhile. */
+  /** Another rollout has taken the node out of service, and judges its health meanwhile. */
   readonly isInOtherPool?: boolean;
   /**
    * The node's pending or running update, or else its latest one, is only due to a request for this

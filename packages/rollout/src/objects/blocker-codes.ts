@@ -84,10 +84,10 @@ export const blockerCodes = {
     'check the API server; the rollout goes on once the read succeeds',
   ),
   OTHER_POOL_FIRST: wait(
-    'a pool in `after` is not complete, or a pool with the same nodes has a problem',
+    'a pool in `after` is not complete, or a rollout with the same nodes came first or has a problem',
     'see what that pool waits for',
   ),
-  OTHER_POOL_BUSY: is(['planned'], wait('another InPlacePool is updating the same nodes')),
+  OTHER_POOL_BUSY: is(['planned'], wait('another rollout is updating the same nodes')),
   PAUSED: is(['planned'], needsUser('the pool is paused', 'resume it')),
   MANUAL: is(
     ['planned'],

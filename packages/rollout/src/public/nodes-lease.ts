@@ -6,9 +6,9 @@ import { type Input, marks, type Node, type ObjectMeta, type Result } from '@gar
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { decodeNode, readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import { isTarget } from '../drivers/nodes/input.js';
-import { isGardenerNode } from '../drivers/nodes/labelled-pool.js';
+import { createForeignNodeCheck, isGardenerNode, rolloutIdOf } from '../drivers/nodes/labelled-pool.js';
 import { nodesRecordAnnotation, targetAnnotation } from '../drivers/nodes/lease-annotations.js';
-import { reachedTargetOf } from '../drivers/nodes/node-facts.js';
+import { reachedTargetOf } from '../drivers/nodes/reached-targets.js';
 import type { NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { compareStrings, groupByNonEmptyKey, nameOf } from '../objects/helpers.js';
 import { withoutDefinitions } from '../policy/actions.js';
@@ -27,7 +27,7 @@ const maxDescriptionBytes = 24_000;
 /** A pool under `planNodes`, as its Lease describes it. */
 export interface LeasedPool extends Pick<
   NodesSnapshot,
-  'target' | 'record' | 'setAside' | 'steering'
+  'id' | 'target' | 'record' | 'setAside' | 'steering'
 > {
   /** A node with all of these labels belongs to the pool. */
   readonly labels: Readonly<Record<string, string>>;
@@ -48,6 +48,7 @@ export interface LeasedPool extends Pick<
 }
 
 type PoolToDescribe = Omit<LeasedPool, 'record' | 'doubt'> & {
+  readonly record?: string | undefined;
   readonly refusals: ReadonlyMap<string, GateRefusal>;
 };
 
@@ -107,18 +108,25 @@ function formatDescription(pool: PoolToDescribe): string {
 
 /** Calls the program's `isUpdated`, if it has one, and returns what a reader cannot see itself. */
 function askIsUpdated(pool: PoolToDescribe): Pick<PoolDescription, 'asked' | 'outdated'> {
-  const { target, options } = pool;
+  const { options } = pool;
+  const looksUpdated = judgeByMarks(pool);
   const nodes = options.isUpdated && pool.nodes.map(readableNode);
-  const outdated = nodes?.filter(
-    (node) => looksUpdated(node, target) && !options.isUpdated?.(node),
-  );
+  const outdated = nodes?.filter((node) => looksUpdated(node) && !options.isUpdated?.(node));
   return { asked: nodes && hashNodeNames(nodes), outdated: outdated?.map(nameOf).sort() };
 }
 
-/** Judges a node by its marks alone. A program makes every outdated node a candidate. */
-function looksUpdated(node: Node, target: string): boolean {
-  const { phase } = decodeNode(node);
-  return phase === 'Idle' || (phase === 'Succeeded' && reachedTargetOf(node) === target);
+/**
+ * Returns a function that says whether a node looks updated by its marks alone. A program makes
+ * every outdated node a candidate, unless it waits for another rollout.
+ */
+function judgeByMarks(pool: Pick<PoolToDescribe, 'id' | 'target' | 'record'>): (node: Node) => boolean {
+  const { id, target, record } = pool;
+  const isForeign = createForeignNodeCheck({ id, record });
+  return (node) => {
+    const { phase } = decodeNode(node);
+    if (phase === 'Idle' || isForeign(node)) return true;
+    return phase === 'Succeeded' && reachedTargetOf(node, id) === target;
+  };
 }
 
 const hashNodeNames = (nodes: readonly Node[]): number => fnv32a(nodes.map(nameOf).sort().join());
@@ -162,7 +170,7 @@ export function readNodesLease(
   lease: { readonly metadata?: Input<ObjectMeta> | undefined },
   allNodes: readonly Input<Node>[],
 ): Result<Omit<LeasedPool, 'policy'> & { readonly policy: CanonicalPolicy }> {
-  const { name = '', annotations = {} } = readableMetadata(lease);
+  const { namespace = '', name = '', annotations = {} } = readableMetadata(lease);
   const description = parseDescription(annotations[marks.nodesPool]);
   const target = annotations[targetAnnotation] ?? description?.target;
   if (description === undefined || !isTarget(target)) {
@@ -177,15 +185,15 @@ export function readNodesLease(
     description.asked === hashNodeNames(nodes) && description.target === target;
   const checked = { description, policy, target, hasCurrentResults };
 
+  const stored = { id: rolloutIdOf({ namespace, name }), target, record: annotations[nodesRecordAnnotation] };
   const pool = {
+    ...stored,
     labels,
-    target,
-    record: annotations[nodesRecordAnnotation],
     steering: description.isSteered === true ? annotations : undefined,
     setAside,
     nodes,
     policy: policy.ok ? policy.value : {},
-    options: replayOptions(checked),
+    options: replayOptions(checked, judgeByMarks(stored)),
     doubt: findWhyPlanMayDiffer(checked),
   };
   return { ok: true, value: pool };
@@ -196,14 +204,14 @@ const isMember = (node: Node, labels: LeasedPool['labels']): boolean =>
   Object.entries(labels).every(([key, value]) => node.metadata?.labels?.[key] === value);
 
 /** Builds options whose gate and `isUpdated` repeat the results of the program's last plan. */
-function replayOptions(checked: CheckedDescription): NodesOptions {
-  const { description, target, hasCurrentResults } = checked;
+function replayOptions(checked: CheckedDescription, looksUpdated: (node: Node) => boolean): NodesOptions {
+  const { description, hasCurrentResults } = checked;
   const { isManual, outdated = [], refusals = [] } = description;
   const refusalsByNode = new Map(
     refusals.flatMap(({ nodes, ...refusal }) => nodes.map((name) => [name, refusal] as const)),
   );
   const isUpdated = (node: Node): boolean =>
-    looksUpdated(node, target) && !outdated.includes(nameOf(node));
+    looksUpdated(node) && !outdated.includes(nameOf(node));
 
   return {
     gates: [(node) => refusalsByNode.get(nameOf(node))],

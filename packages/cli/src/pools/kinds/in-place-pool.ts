@@ -20,7 +20,7 @@ import {
   setAsideWrite,
   type Write,
 } from '@gardener-inplace/rollout';
-import { waveLimitOfPolicy } from '@gardener-inplace/rollout/internal';
+import { hasMarksOfProgram, waveLimitOfPolicy } from '@gardener-inplace/rollout/internal';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import type { Call } from '../../command-line/command.js';
 import { policyUnlessEmpty } from '../../files/read-policy.js';
@@ -113,6 +113,7 @@ function areMarksOfOtherPool(
   pool: InPlacePool,
   otherPools: readonly InPlacePool[],
 ): boolean {
+  if (hasMarksOfProgram(node)) return true;
   if (otherPools.length === 0) return false;
   if (claim !== undefined) {
     return otherPools.some((other) => claim.target.startsWith(`pool:${nameOf(other)}:`));

@@ -19,6 +19,7 @@ import {
   type Write,
 } from '@gardener-inplace/rollout';
 import {
+  createForeignNodeCheck,
   type OpenCall,
   passReadingOn,
   waveLimitOfPolicy,
@@ -64,7 +65,7 @@ export function buildLeasedPool(source: LeasedSource, objects: ClusterObjects): 
     isAuto: isAutomatic(source),
     mayBeConducted: false,
     policy: (userPolicy) => effectivePolicy(source, userPolicy),
-    members: () => nodesOf(source).map((node) => toMember(pool, node)),
+    members: () => listMembers(pool, source),
     unknowns: (call) => uncheckedPodNotes(call, objects),
     report: (policy, now) => buildFigures(state, effectivePolicy(source, policy), now),
     history: (policy, now) => buildHistory(state, effectivePolicy(source, policy), now),
@@ -89,7 +90,7 @@ const effectivePolicy = (source: LeasedSource, userPolicy: PoolPolicy): PoolPoli
   policyUnlessEmpty(userPolicy) ?? source.policy;
 
 function buildSnapshot(source: LeasedSource, objects: ClusterObjects): NodesSnapshot {
-  const { nodes, target, record, setAside, steering } = source;
+  const { id, nodes, target, record, setAside, steering } = source;
   const { pods = [], budgets = [], volumes, replicas, shootInfo, resourceSlices } = objects;
   return {
     ...passReadingOn(objects),
@@ -101,6 +102,7 @@ function buildSnapshot(source: LeasedSource, objects: ClusterObjects): NodesSnap
     replicas,
     shootInfo,
     resourceSlices,
+    id,
     target,
     record,
     setAside,
@@ -117,17 +119,21 @@ function readAsNodePool(source: LeasedSource): NodePool {
   return nodePools({ nodes: labelledNodes })[0] ?? emptyPool(source.name);
 }
 
-function toMember(pool: Pool, node: Node): PoolMember {
-  const nodeState = decodeNode(node);
-  return {
-    ...nodeState,
-    name: nameOf(node),
-    pool,
-    node,
-    isAuto: pool.isAuto,
-    target: nodeState.marks.claim?.target,
-    drainPolicy: (policy) => pool.policy(policy),
-  };
+function listMembers(pool: Pool, source: LeasedSource): readonly PoolMember[] {
+  const isForeign = createForeignNodeCheck(source);
+  return nodesOf(source).map((node) => {
+    const { phase, marks: nodeMarks } = decodeNode(node);
+    return {
+      name: nameOf(node),
+      pool,
+      node,
+      phase: isForeign(node) ? 'Idle' : phase,
+      marks: nodeMarks,
+      isAuto: pool.isAuto,
+      target: nodeMarks.claim?.target,
+      drainPolicy: (policy) => pool.policy(policy),
+    };
+  });
 }
 
 function buildFigures(state: LeasedState, policy: PoolPolicy, now: string): PoolFigures {

@@ -18,7 +18,7 @@ import { annotateNode, decide, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../../core/node.js';
 import { markNode, type UpdateContext } from '../../core/steps/driver.js';
 import { hasOutdatedClaim } from '../../core/steps/update.js';
-import { reachedTargetOf } from './node-facts.js';
+import { annotateReachedTarget, reachedTargetOf } from './reached-targets.js';
 
 /**
  * Node annotation, set by `planNodes`. The targets that timed out or were replaced while the node
@@ -27,21 +27,25 @@ import { reachedTargetOf } from './node-facts.js';
  */
 const unansweredAnnotation = 'inplace.gardener.cloud/unanswered-targets';
 
-/** Decides what has to be written to a node before the core acts on its result. */
-export function planBareResult(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+/**
+ * Decides what has to be written to a node before the core acts on its result.
+ *
+ * @param id that of the snapshot, under which the rollout notes what its nodes have reached
+ */
+export function planBareResult(rollout: UpdateContext, member: RolloutNode, id?: string): Decision | undefined {
   const { claim, failureMessage } = member.marks;
   if (claim === undefined) return undefined;
 
   if (member.phase === 'Failed') {
     const hasTimedOut = failureMessage === timeoutMessage;
-    return hasTimedOut ? expectLateResult(member, claim) : forgetLastUpdate(member, claim);
+    return hasTimedOut ? expectLateResult(member, claim, id) : forgetLastUpdate(member, claim, id);
   }
   if (member.phase !== 'Succeeded') return undefined;
 
   return (
     settleUnansweredTargets(rollout, member, claim) ??
     confirmSuccess(member, claim, rollout.now) ??
-    forgetLastUpdate(member, claim)
+    forgetLastUpdate(member, claim, id)
   );
 }
 
@@ -49,21 +53,21 @@ export function planBareResult(rollout: UpdateContext, member: RolloutNode): Dec
  * Notes that the agent may be installing a target which the pool has replaced. The ready mark is
  * the last sign of that, and an uncordon would remove it.
  */
-export function planReplacedTarget(member: RolloutNode): Decision | undefined {
+export function planReplacedTarget(member: RolloutNode, id?: string): Decision | undefined {
   const { claim } = member.marks;
   if (member.phase !== 'Ready' || claim === undefined) return undefined;
 
-  return hasOutdatedClaim(member) ? expectLateResult(member, claim) : undefined;
+  return hasOutdatedClaim(member) ? expectLateResult(member, claim, id) : undefined;
 }
 
 /** Adds the claim's target to the unanswered ones, unless it is listed or an attempt names it. */
-function expectLateResult(member: RolloutNode, claim: Claim): Decision | undefined {
+function expectLateResult(member: RolloutNode, claim: Claim, id?: string): Decision | undefined {
   const { name, node } = member;
   const unanswered = readUnansweredTargets(node);
 
   const isNoted =
     member.marks.attempt?.target === claim.target || unanswered.includes(claim.target);
-  if (isNoted) return forgetLastUpdate(member, claim);
+  if (isNoted) return forgetLastUpdate(member, claim, id);
 
   const targets = [...unanswered, claim.target].join(' ');
   const write = annotateNode(node, { [unansweredAnnotation]: targets });
@@ -148,13 +152,14 @@ function chooseAttemptEnd(claim: Claim, now: string): string {
  * Removes the note of the target that the node had reached before this update. Without an attempt,
  * nothing else would show that the node may no longer run that target.
  */
-function forgetLastUpdate(member: RolloutNode, claim: Claim): Decision | undefined {
+function forgetLastUpdate(member: RolloutNode, claim: Claim, id?: string): Decision | undefined {
   const { name, node, marks: nodeMarks } = member;
-  const reached = reachedTargetOf(node);
+  const reached = reachedTargetOf(node, id);
   if (reached === undefined || reached === claim.target) return undefined;
   if (hasAttemptAfterUpdateTo(nodeMarks, reached)) return undefined;
 
-  const write = annotateNode(node, { [marks.reachedTarget]: null, [marks.attempt]: null });
+  const withoutNote = annotateReachedTarget(node, id, undefined);
+  const write = annotateNode(node, { ...withoutNote, [marks.attempt]: null });
   return decide('configure', `Node/${name}`, `it may no longer run ${reached}`, [write]);
 }
 

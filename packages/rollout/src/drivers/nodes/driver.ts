@@ -19,7 +19,9 @@ import { takesNoSlot } from '../../core/record/set-aside.js';
 import type { UpdateContext, UpdateDriver } from '../../core/steps/driver.js';
 import type { Budget, ClusterFacts, Removal, RolloutPool } from '../../core/types.js';
 import { type DepartedNodes, findDepartedCandidates } from './departed-nodes.js';
-import { buildNodeFacts, reachedTargetOf } from './node-facts.js';
+import { buildNodeFacts } from './node-facts.js';
+import { findTurnBlocker, observeOtherRollouts, type OtherRollouts } from './other-rollouts.js';
+import { reachedTargetOf } from './reached-targets.js';
 import type { NodesRecord } from './record.js';
 import { type NodeReader, type ObservedSnapshot, observeSnapshot } from './snapshot.js';
 import { explainUnconfirmedSuccess, judgeNodeSuccess } from './success.js';
@@ -51,6 +53,9 @@ export interface NodesRollout {
   readonly rollout: UpdateContext;
   /** Undefined if there is no record, or if it cannot be read. */
   readonly record: NodesRecord | undefined;
+  /** The `id` of the snapshot, under which the rollout notes what its nodes have reached. */
+  readonly id: string | undefined;
+  readonly others: OtherRollouts;
   /** Whether a success label alone can end an update. See `bare-results.ts`. */
   readonly takesBareSuccess: boolean;
   /** The nodes that have left the pool, and still have its marks. */
@@ -66,6 +71,7 @@ interface RolloutSources extends ObservedSnapshot {
   readonly now: string;
   readonly options: NodesOptions;
   readonly overlay: Overlay | undefined;
+  readonly others: OtherRollouts;
 }
 
 /** Creates the rollout of a pool without Machines. Only an InPlacePool passes an `overlay`. */
@@ -79,14 +85,17 @@ export function createNodesRollout(
   const observed = observeSnapshot(snapshot, overlay);
   const { record, otherNodes, departed } = observed;
 
-  const sources = { ...observed, snapshot, policy, now, options, overlay };
+  const others = observeOtherRollouts(observed.foreignNodes, observed.setAside, now);
+  const sources = { ...observed, snapshot, policy, now, options, overlay, others };
   const pool = { ...describePool(sources), ...overlay?.pool };
   const driver = { ...createDriver(sources, pool), ...overlay?.driver };
-  const departedCandidates = findDepartedCandidates(otherNodes, overlay?.pool.id ?? record?.id);
+  const departedCandidates = findDepartedCandidates(otherNodes, pool.id);
 
   return {
     rollout: createRollout(pool, driver, policy, now),
     record,
+    id: snapshot.id,
+    others,
     // The agents of an InPlacePool name their target, and `isUpdated` knows more than a label does.
     takesBareSuccess: overlay === undefined && options.isUpdated === undefined,
     departed: [...departed, ...departedCandidates],
@@ -95,12 +104,12 @@ export function createNodesRollout(
 }
 
 function describePool(sources: RolloutSources): RolloutPool {
-  const { snapshot, record, policy, options, overlay } = sources;
+  const { snapshot, record, policy, options, overlay, foreignNodes } = sources;
   const slots = findSlots(sources);
   const podsOn = readOnce(snapshot, indexPods, sources.objects.pods);
   const isAuto = options.updateStrategy !== 'ManualInPlaceUpdate';
 
-  const factSources = { slots, podsOn, isAuto, policy, options };
+  const factSources = { slots, podsOn, isAuto, policy, options, id: snapshot.id, foreignNodes };
   const nodes = sources.members
     .map((decoded) => buildNodeFacts(factSources, decoded))
     .map((facts) => withUpdateState({ slots, record }, overlay?.completeNodeFacts(facts) ?? facts));
@@ -108,7 +117,7 @@ function describePool(sources: RolloutSources): RolloutPool {
   return {
     kind: poolKinds.nodes,
     nodes,
-    id: record?.id ?? newPoolId(nodes, sources.now),
+    id: record?.id ?? snapshot.id ?? newPoolId(nodes, sources.now),
     size: nodes.length,
     isAuto,
     isPaused: snapshot.steering?.[marks.paused] === 'true',
@@ -121,11 +130,11 @@ function describePool(sources: RolloutSources): RolloutPool {
 }
 
 function findSlots(sources: RolloutSources): RolloutPool['slots'] {
-  const { record, members, departed, nodesByName, overlay } = sources;
+  const { record, members, departed, nodesByName, overlay, foreignNodes } = sources;
   const holders = [...members.filter(({ phase }) => holdsSlot(phase)), ...departed];
 
   const slots = new Map(collectSlots(record, (name) => nodesByName.get(name), holders));
-  for (const name of overlay?.claimedElsewhere ?? []) slots.delete(name);
+  for (const name of [...foreignNodes.keys(), ...(overlay?.claimedElsewhere ?? [])]) slots.delete(name);
   return slots;
 }
 
@@ -162,8 +171,9 @@ function listNodesMissingFromCluster({ otherNodes }: NodesSnapshot): ClusterFact
 }
 
 /** Names the nodes that are unavailable for another pool's update that has not failed. */
-function findUnavailableElsewhere({ otherNodes, overlay }: RolloutSources): readonly string[] {
-  const updating = otherNodes.filter((node) => {
+function findUnavailableElsewhere({ otherNodes, others, overlay }: RolloutSources): readonly string[] {
+  const nodes = [...otherNodes, ...others.busyNodes.map(({ node }) => node)];
+  const updating = nodes.filter((node) => {
     const { phase } = readPoolNode(node);
     const isUpdating = holdsSlot(phase) && phase !== 'Failed';
     return isUpdating && overlay?.hasUnbackedClaim(node) !== true;
@@ -179,7 +189,7 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
     limit: countLimitUse(pool, policy, sources.departed),
     manualLimit: resolveManualLimit(policy, pool.size),
     unreadable: isRecordDamaged ? recordUnreadable('the stored state in "record"') : undefined,
-    gates: options.gates ?? [],
+    gates: listGates(sources),
     describeOutages: () => describeOutages(pool),
 
     followTargets: () => ({
@@ -194,9 +204,15 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
 
     judgeSuccess: (member) => judgeNodeSuccess(member, options),
     whyUnconfirmed: explainUnconfirmedSuccess,
-    hasStored: ({ node }, target) => reachedTargetOf(node) === target,
+    hasStored: ({ node }, target) => reachedTargetOf(node, snapshot.id) === target,
     classifyRemoval: (name, uid) => classifyRemoval(sources, name, uid),
   };
+}
+
+function listGates({ options, others, now }: RolloutSources): UpdateDriver['gates'] {
+  const { gates = [] } = options;
+  if (others.foreignNodes.size === 0) return gates;
+  return [(node) => findTurnBlocker(others, node, now), ...gates];
 }
 
 /**

@@ -6,6 +6,7 @@ import { setAsideKinds } from '../../core/record/set-aside.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 
 const optionalFields: readonly (keyof NodesSnapshot)[] = [
+  'id',
   'otherNodes',
   'evictions',
   'volumes',
@@ -72,7 +73,10 @@ function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
     if (option in snapshot) yield `"${option}" belongs in the options, the fourth argument`;
   }
 
-  const { target, record } = snapshot;
+  const { id, target, record } = snapshot;
+  if (id !== undefined && !isId(id)) {
+    yield '"id" must be 1 to 320 letters, digits or characters of "_./-"';
+  }
   if (!isTarget(target)) {
     yield '"target" must be 1 to 200 ASCII characters without spaces';
   }
@@ -88,6 +92,8 @@ function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
 export function isTarget(value: unknown): value is string {
   return typeof value === 'string' && /^[!-~]{1,200}$/.test(value);
 }
+
+const isId = (value: unknown): boolean => typeof value === 'string' && /^[\w./-]{1,320}$/.test(value);
 
 function* listMistakes(snapshot: NodesSnapshot): Generator<string> {
   const { nodes, pods, budgets, otherNodes = [] } = snapshot;

@@ -2,9 +2,12 @@
 // The planner does not know the program's labels, its option `update` or its other replicas.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
+import { readableNode } from '@gardener-inplace/node-state/internal';
 import { type Blocker, blocked } from '../../objects/blocker.js';
 import { listed, nameOf } from '../../objects/helpers.js';
 import type { Write } from '../../objects/write.js';
+import { readForeignNode } from './other-rollouts.js';
+import { createOwnIdCheck } from './snapshot.js';
 import type { NodesPlan, NodesSnapshot } from './types.js';
 
 /**
@@ -13,6 +16,18 @@ import type { NodesPlan, NodesSnapshot } from './types.js';
  */
 export const isGardenerNode = ({ metadata }: Node): boolean =>
   metadata?.labels?.[marks.pool] !== undefined;
+
+/** Returns the id of the rollout that has this Lease. */
+export const rolloutIdOf = (lease: { readonly namespace: string; readonly name: string }): string =>
+  `${lease.namespace}/${lease.name}`;
+
+/** Returns a function that says whether a node has the marks of a rollout other than this one. */
+export function createForeignNodeCheck(
+  snapshot: Pick<NodesSnapshot, 'id' | 'record'>,
+): (node: Node) => boolean {
+  const isOwnId = createOwnIdCheck(snapshot);
+  return (node) => readForeignNode(readableNode(node), isOwnId) !== undefined;
+}
 
 interface LabelledPool {
   /** A node with all of these labels belongs to the pool. */
@@ -52,7 +67,7 @@ interface PlanWarnings {
 
 /**
  * Chooses the warnings for a plan that has been applied. A pool that is empty or needs manual
- * action is reported once, until the code or the node changes.
+ * action is reported once, until the code or the node changes. So is the wait for another rollout.
  */
 export function choosePlanWarnings(
   plan: NodesPlan,
@@ -63,11 +78,18 @@ export function choosePlanWarnings(
     .filter(({ code }) => code !== 'DELETES_PROTECTED_PODS')
     .map(({ detail, help }) => `${detail}; ${help}`);
 
-  const alert = plan.poolStatus.needsPerson ?? emptyPoolBlockerOf(plan);
-  if (alert === undefined) return { warnings, alertKey: undefined };
+  const { alertKey, text } = findAlert(plan) ?? {};
+  const isNew = text !== undefined && alertKey !== lastAlertKey;
+  return { warnings: isNew ? [...warnings, text] : warnings, alertKey };
+}
 
-  const alertKey = `${alert.code} ${alert.action?.node}`;
-  return { warnings: alertKey === lastAlertKey ? warnings : [...warnings, alert.detail], alertKey };
+function findAlert(plan: NodesPlan): { alertKey: string; text: string } | undefined {
+  const alert = plan.poolStatus.needsPerson ?? emptyPoolBlockerOf(plan);
+  if (alert) return { alertKey: `${alert.code} ${alert.action?.node}`, text: alert.detail };
+
+  const { code, detail = '' } = plan.blocker ?? {};
+  const waitsForTurn = code === 'OTHER_POOL_BUSY' || code === 'OTHER_POOL_FIRST';
+  return waitsForTurn ? { alertKey: 'turn', text: detail } : undefined;
 }
 
 const emptyPoolBlockerOf = ({ nodes, blocker }: NodesPlan): Blocker | undefined =>

@@ -1,6 +1,5 @@
 // Describes one node of a pool without Machines to the core: whether it is available, and whether
 // it has the target.
-import { marks, type Node } from '@gardener-inplace/api';
 import { hasOpenAttempt, holdsSlot } from '@gardener-inplace/node-state/internal';
 import { podsToDrain, selectedPods } from '../../drain/pods.js';
 import { findStartupTaint } from '../../node/taints.js';
@@ -8,7 +7,8 @@ import { isReady, isTerminating, nameOf } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { NodeFacts } from '../../core/node.js';
 import type { RolloutPool } from '../../core/types.js';
-import type { DecodedNode } from './snapshot.js';
+import { isTargetOfOtherRollout, reachedTargetOf } from './reached-targets.js';
+import type { DecodedNode, ObservedSnapshot } from './snapshot.js';
 import { askCallerIfUpdated } from './success.js';
 import type { NodesOptions } from './types.js';
 
@@ -16,6 +16,9 @@ import type { NodesOptions } from './types.js';
 interface FactSources extends Pick<RolloutPool, 'slots' | 'podsOn' | 'isAuto'> {
   readonly policy: PoolPolicy;
   readonly options: NodesOptions;
+  /** The `id` of the snapshot. */
+  readonly id: string | undefined;
+  readonly foreignNodes: ObservedSnapshot['foreignNodes'];
 }
 
 export function buildNodeFacts(sources: FactSources, decoded: DecodedNode): NodeFacts {
@@ -23,7 +26,8 @@ export function buildNodeFacts(sources: FactSources, decoded: DecodedNode): Node
   const name = nameOf(node);
   const isBeingDeleted = isTerminating(node);
   const isNodeReady = !isBeingDeleted && isReady(node);
-  const isAvailable = isNodeReady && isInService(decoded);
+  const isInOtherPool = holdsSlot(sources.foreignNodes.get(name)?.phase ?? 'Idle');
+  const isAvailable = isNodeReady && isInService(decoded) && !isInOtherPool;
 
   return {
     name,
@@ -31,7 +35,7 @@ export function buildNodeFacts(sources: FactSources, decoded: DecodedNode): Node
     marks: decoded.marks,
     phase,
     target,
-    isUpdated: isUpdated(decoded, sources.options),
+    isUpdated: isUpdated(sources, decoded),
     needsNoUpdate: isDrainNeedless(sources, decoded),
     selection: sources.isAuto ? 'ours' : 'by-user',
     isOverdue: false,
@@ -42,6 +46,7 @@ export function buildNodeFacts(sources: FactSources, decoded: DecodedNode): Node
     isAvailable,
     // A slot is stored before the node is cordoned, so an available node may have one already.
     isWorking: isAvailable && !sources.slots.has(name),
+    isInOtherPool,
     settings: {},
   };
 }
@@ -52,7 +57,7 @@ function isInService({ node, phase, marks: nodeMarks }: DecodedNode): boolean {
 }
 
 /** Whether the node has the target. The caller's `isUpdated` comes before the note on the node. */
-function isUpdated(decoded: DecodedNode, options: NodesOptions): boolean {
+function isUpdated(sources: FactSources, decoded: DecodedNode): boolean {
   const { node, target, phase, marks: nodeMarks } = decoded;
 
   // Once a node is claimed for the target, only its agent's success can end the update.
@@ -62,19 +67,20 @@ function isUpdated(decoded: DecodedNode, options: NodesOptions): boolean {
   const wasInterrupted = phase === 'Draining' && hasOpenAttempt(nodeMarks);
   if (wasInterrupted) return false;
 
-  return askCallerIfUpdated(node, options) ?? hasNoteOfTarget(decoded);
+  return askCallerIfUpdated(node, sources.options) ?? hasNoteOfTarget(sources, decoded);
 }
 
 /** Whether a plan has noted on the node that it reached the target, and that note still holds. */
-function hasNoteOfTarget({ node, target, marks: { attempt } }: DecodedNode): boolean {
-  // An attempt at another target may have left the node half updated.
-  const attemptedTarget = attempt?.target ?? target;
-  return reachedTargetOf(node) === target && attemptedTarget === target;
-}
+function hasNoteOfTarget({ id, foreignNodes }: FactSources, decoded: DecodedNode): boolean {
+  const { node, target, phase, marks: nodeMarks } = decoded;
+  if (reachedTargetOf(node, id) !== target) return false;
 
-/** Returns the target that `plan.ts` has noted on the node after its last update. */
-export function reachedTargetOf({ metadata }: Node): string | undefined {
-  return metadata?.annotations?.[marks.reachedTarget];
+  const attemptedTarget = nodeMarks.attempt?.target ?? target;
+  if (attemptedTarget === target || foreignNodes.has(nameOf(node))) return true;
+
+  // Our own attempt at another target may have left the node half updated.
+  const isOurUpdate = phase === 'Updating' || phase === 'Succeeded' || phase === 'Failed';
+  return !isOurUpdate && isTargetOfOtherRollout(node, id, attemptedTarget);
 }
 
 /** Whether pods are being evicted from a node that has the target, according to the caller. */

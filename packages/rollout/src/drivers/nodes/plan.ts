@@ -1,6 +1,5 @@
 // `planNodes`, and the part of a plan that InPlacePools share with it: the next record, and the
 // decisions in the order of their steps.
-import { marks } from '@gardener-inplace/api';
 import { requireTimestamp } from '@gardener-inplace/api/internal';
 import { strayWarnings } from '../../core/status/warnings.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
@@ -23,6 +22,8 @@ import { planBareResult, planReplacedTarget } from './bare-results.js';
 import { planDepartures, withClosedDepartedNodes } from './departed-nodes.js';
 import { createNodesRollout, type NodesRollout } from './driver.js';
 import { requireValidInput } from './input.js';
+import { planAdoptions, planYielding, respectOtherRollouts } from './other-rollouts.js';
+import { annotateReachedTarget } from './reached-targets.js';
 import { formatNodesRecord, type NodesRecord } from './record.js';
 import { summarizePool, type Summary } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
@@ -66,7 +67,7 @@ export function planNodes(
   requireValidPolicy('planNodes', policy);
 
   const nodesRollout = createNodesRollout(snapshot, resolvePolicy(policy), now, options);
-  const summary = summarizePool(nodesRollout.rollout, nodesRollout.departed);
+  const summary = summarizePool(nodesRollout);
   const poolStatus = summary.status();
   const report = summary.report();
   const actions = buildNodesPlan(nodesRollout, snapshot, summary);
@@ -166,41 +167,45 @@ function buildNextRecord(
 }
 
 function planNodeDecisions(
-  { rollout, departed, takesBareSuccess }: NodesRollout,
+  nodesRollout: NodesRollout,
   selection: Selection,
 ): readonly Decision[] {
+  const { rollout, id, others, departed, takesBareSuccess } = nodesRollout;
   const judgedByLabel = takesBareSuccess ? rollout.nodes : [];
 
-  return dropConflictingDecisions(rollout, [
-    ...decideEach(judgedByLabel, planReplacedTarget),
+  const decisions = [
+    ...decideEach(judgedByLabel, (member) => planReplacedTarget(member, id)),
     ...planRepairs(rollout),
     ...planDepartures(rollout, departed),
     ...planOpenings(rollout),
+    ...planYielding(rollout, others),
     ...planCandidates(rollout),
     ...planCanceledDrains(rollout),
-    ...decideEach(judgedByLabel, (member) => planBareResult(rollout, member)),
+    ...decideEach(judgedByLabel, (member) => planBareResult(rollout, member, id)),
     ...planUpdates(rollout),
-    ...decideEach(rollout.nodes, (member) => noteReachedTarget(rollout, member)),
+    ...decideEach(rollout.nodes, (member) => noteReachedTarget(nodesRollout, member)),
     ...planReleases(rollout),
     ...planSlotClosings(selection),
     ...planClaims(selection),
     ...planStaging(rollout),
     ...planClosings(rollout, selection),
     ...planSoftTaints(rollout),
-  ]);
+    ...(id === undefined && !rollout.kind.sharesNodes ? [] : planAdoptions(rollout)),
+  ];
+  return dropConflictingDecisions(rollout, respectOtherRollouts(rollout, others, decisions));
 }
 
 /**
  * Notes on a node which target it has reached. `planReleases` waits for this note, which outlasts
  * the claim, and tells later plans that the node is updated.
  */
-function noteReachedTarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+function noteReachedTarget({ rollout, id }: NodesRollout, member: RolloutNode): Decision | undefined {
   if (member.isBeingDeleted) return undefined;
 
   const target = findReachedTarget(rollout, member);
   if (target === undefined || rollout.driver.hasStored(member, target)) return undefined;
 
-  const write = annotateNode(member.node, { [marks.reachedTarget]: target });
+  const write = annotateNode(member.node, annotateReachedTarget(member.node, id, target));
   return decide('move', `Node/${member.name}`, `the node has reached ${target}`, [write]);
 }
 

@@ -3,12 +3,18 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { NodeState } from '@gardener-inplace/node-state';
-import { decodeNode, isAgentUpdatingHost, readMarks } from '@gardener-inplace/node-state/internal';
+import { decodeNode, isAgentUpdatingHost, poolNamedIn, readMarks } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { isHalfUpdated } from '../../node/history.js';
-import { nameOf, own } from '../../objects/helpers.js';
+import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { findActiveSetAside, type SetAsideNodes } from '../../core/record/set-aside.js';
 import type { ClusterFacts } from '../../core/types.js';
+import {
+  decodeAsIdle,
+  type ForeignNode,
+  readForeignNode,
+  withoutStagingOfPools,
+} from './other-rollouts.js';
 import { type NodesRecord, parseNodesRecord } from './record.js';
 import type { NodesSnapshot } from './types.js';
 
@@ -34,6 +40,8 @@ export interface ObservedSnapshot {
   /** The nodes that the caller names, and those that may not leave the pool yet. */
   readonly members: readonly DecodedNode[];
   readonly memberNames: ReadonlySet<string>;
+  /** The members that have the marks of another rollout, by name. They count as `Idle`. */
+  readonly foreignNodes: ReadonlyMap<string, ForeignNode>;
   /** Every node that is not a member. */
   readonly otherNodes: readonly Node[];
   /** Those of `otherNodes` that still have the pool's claim, and are to be given back. */
@@ -54,13 +62,17 @@ export function observeSnapshot(snapshot: NodesSnapshot, reader?: NodeReader): O
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
   const setAside = collectSetAside(snapshot, record, allNodes, listedNames);
 
-  const decode = (node: Node): DecodedNode => ({
-    node,
-    target: snapshot.target,
-    ...(reader?.decodeForPool ?? decodeNode)(node),
-  });
+  const isOwnId = reader === undefined ? createOwnIdCheck(snapshot, () => record) : isPoolId;
+  const foreignNodes = findForeignNodes(listed, isOwnId);
+
+  function decode(node: Node): DecodedNode {
+    const state = reader?.decodeForPool(node) ?? decodeForProgram(node);
+    const asIdle = foreignNodes.has(nameOf(node)) && decodeAsIdle(node);
+    return { ...state, ...asIdle, target: snapshot.target };
+  }
   const claimed = unlisted
     .filter((node) => reader?.hasClaimed(node) ?? hasRecordedClaim(record, node))
+    .filter((node) => readForeignNode(node, isOwnId) === undefined)
     .map(decode);
   const kept = claimed.filter((each) => mustStayInPool(each) && !setAside.has(nameOf(each.node)));
   const memberNames = new Set([...listedNames, ...kept.map(({ node }) => nameOf(node))]);
@@ -70,11 +82,46 @@ export function observeSnapshot(snapshot: NodesSnapshot, reader?: NodeReader): O
     setAside,
     members: [...listed.map(decode), ...kept],
     memberNames,
+    foreignNodes,
     otherNodes: unlisted.filter((node) => !memberNames.has(nameOf(node))),
     departed: claimed.filter((each) => !mustStayInPool(each)),
     nodesByName: new Map(allNodes.map((node) => [nameOf(node), node])),
     objects,
   };
+}
+
+/** InPlacePools share their marks with each other: see `in-place-pool/foreign-nodes.ts`. */
+const isPoolId = (id: string): boolean => poolNamedIn(id) !== undefined;
+
+/** Whether the node has the marks of a rollout of `planNodes`, which an InPlacePool leaves alone. */
+export const hasMarksOfProgram = (node: Node): boolean =>
+  readForeignNode(node, isPoolId) !== undefined;
+
+/**
+ * Returns a function that says whether marks with an id belong to this rollout of `planNodes`. One
+ * that began without an id keeps the id that its record has.
+ */
+export function createOwnIdCheck(
+  snapshot: Pick<NodesSnapshot, 'id' | 'record'>,
+  getRecord = lazy(() => parseNodesRecord(snapshot.record ?? '')),
+): (id: string) => boolean {
+  return (id) => snapshot.id === undefined || id === snapshot.id || id === getRecord()?.id;
+}
+
+function findForeignNodes(
+  nodes: readonly Node[],
+  isOwnId: (id: string) => boolean,
+): ObservedSnapshot['foreignNodes'] {
+  const foreignNodes = new Map<string, ForeignNode>();
+  for (const node of nodes) {
+    const foreign = readForeignNode(node, isOwnId);
+    if (foreign !== undefined) foreignNodes.set(nameOf(node), foreign);
+  }
+  return foreignNodes;
+}
+
+function decodeForProgram(node: Node): NodeState & { readonly node: Node } {
+  return { node: withoutStagingOfPools(node), ...decodeNode(node) };
 }
 
 /** Joins the decisions in the pool's Lease with those that the caller passes, which win. */

@@ -26,6 +26,8 @@ import type { UpdateContext } from '../../core/steps/driver.js';
 import { type Selection, selectNodes } from '../../core/steps/select.js';
 import { policyWarnings } from '../../policy/warnings.js';
 import { type DepartedNodes, describeDepartureWait } from './departed-nodes.js';
+import type { NodesRollout } from './driver.js';
+import { findTurnBlocker } from './other-rollouts.js';
 import type { NodesPlan } from './types.js';
 
 /** The selection of a plan, and the state of the pool that follows from it. */
@@ -49,6 +51,8 @@ interface Remarks extends Pick<StatusInput, 'alert' | 'isPlanned' | 'isEdited'> 
   readonly whenEmpty: Blocker;
 }
 
+type SummarizedPool = Pick<NodesRollout, 'rollout' | 'departed' | 'others'>;
+
 /** The nodes that the pool selects but leaves alone, by name. */
 type LeftAloneNodes = ReadonlyMap<string, { readonly node: Node; readonly reason: Blocker }>;
 
@@ -59,19 +63,19 @@ const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', {
 
 /** Selects the next nodes, and describes the pool. Only an InPlacePool passes `remarks`. */
 export function summarizePool(
-  rollout: UpdateContext,
-  departed: DepartedNodes,
+  pool: SummarizedPool,
   remarks?: Remarks,
 ): Summary {
+  const { rollout, departed } = pool;
   const selection = selectNodes(rollout, { mayGrant: rollout.driver.unreadable === undefined });
   const starts = rollout.starts();
-  const selectionBlocker = whyNoNodeIsSelected(rollout)?.blocker;
+  const selectionBlocker = chooseSelectionBlocker(pool);
 
   const leftAlone: LeftAloneNodes = new Map(
     remarks?.leftAlone.map(([node, reason]) => [nameOf(node), { node, reason }]),
   );
   const lines = [
-    ...describeMembers(rollout, selectionBlocker, remarks),
+    ...describeMembers(pool, selectionBlocker, remarks),
     ...describeLeftAlone(leftAlone),
     ...lostLines(starts, rollout.nodes),
   ];
@@ -95,13 +99,21 @@ export function summarizePool(
   };
 }
 
+/** Another rollout's turn explains why no slot is free, or why no node is a candidate. */
+function chooseSelectionBlocker({ rollout, others }: SummarizedPool): Blocker | undefined {
+  const own = whyNoNodeIsSelected(rollout)?.blocker;
+  const isOnlyWaiting = own?.code === 'NO_FREE_SLOT' || own?.code === 'NOTHING_TO_SELECT';
+  return isOnlyWaiting ? (others.blocker ?? own) : own;
+}
+
 function describeMembers(
-  rollout: UpdateContext,
+  pool: SummarizedPool,
   selectionBlocker: Blocker | undefined,
   remarks: Remarks | undefined,
 ): readonly StatusLine[] {
+  const { rollout } = pool;
   return rollout.nodes.map((member) => {
-    const whyNotUpdated = remarks?.whyNotUpdated(member);
+    const whyNotUpdated = remarks?.whyNotUpdated(member) ?? whyNotItsTurn(pool, member);
     // The first reason wins: the pool's, the record's, the InPlacePool's, and then the phase's.
     const reason = (): Blocker =>
       rollout.driver.unreadable ??
@@ -110,6 +122,12 @@ function describeMembers(
       phaseReason(rollout, member, selectionBlocker);
     return createStatusLine(member, reason, whyNotUpdated);
   });
+}
+
+/** Says why an outdated node is not even a candidate, if another rollout is the reason. */
+function whyNotItsTurn({ rollout, others }: SummarizedPool, member: RolloutNode): Blocker | undefined {
+  if (member.isUpdated || member.phase !== 'Idle') return undefined;
+  return findTurnBlocker(others, member.node, rollout.now);
 }
 
 function describeLeftAlone(leftAlone: LeftAloneNodes): readonly StatusLine[] {

@@ -36,6 +36,12 @@ export interface NodesSnapshot {
    * spaces. Agents read it from the node.
    */
   readonly target: string;
+  /**
+   * Names the rollout on its nodes, such as `kube-system/firmware`: up to 320 letters, digits and
+   * `_./-`. With an id, it takes turns with other rollouts and InPlacePools on the same nodes, and
+   * does not take their updates for its own. Default: none, so its nodes must not be shared.
+   */
+  readonly id?: string | undefined;
   /** The `record` of the last plan. Undefined only before the first. */
   readonly record: string | undefined;
   /**

@@ -9,10 +9,10 @@ import {
   decodeNode,
   poolAnnotation,
   poolNamedIn,
-  readMarks,
 } from '@gardener-inplace/node-state/internal';
 import { unpackUnhealthyNodes, wasUnhealthy } from '../../../core/record/unhealthy.js';
 import { nameOf, own } from '../../../objects/helpers.js';
+import { decodeAsIdle } from '../other-rollouts.js';
 import type { AnsweredPool } from './host-answers.js';
 import type { ObservedPool } from './requests.js';
 import { isOutOfServiceUse, type NodeUse } from './sharing/node-uses.js';
@@ -76,13 +76,8 @@ export function decodeForPool(
   foreignNodes: ReadonlySet<string>,
   node: Node,
 ): NodeState & { readonly node: Node } {
-  const state = decodeNode(node);
-  const nodeInPool = poolView(node, poolName).node;
-  if (!foreignNodes.has(nameOf(node))) return { ...state, node: nodeInPool };
-
-  const { cordoned, attempt, lastUpdate } = state.marks;
-  const idleMarks = { ...readMarks({}), cordoned, attempt, lastUpdate };
-  return { node: nodeInPool, phase: 'Idle', marks: idleMarks };
+  const state = foreignNodes.has(nameOf(node)) ? decodeAsIdle(node) : decodeNode(node);
+  return { ...state, node: poolView(node, poolName).node };
 }
 
 /** Whether another pool judges the node's health in place of this one. */

@@ -26,10 +26,11 @@ const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', {
 
 /** Returns the driver's summary of the rollout, with the reasons that only an InPlacePool knows. */
 export function summarizeInPlacePool(poolRollout: PoolRollout): Summary {
-  const { rollout, context } = poolRollout;
+  const { context } = poolRollout;
   const { pool, earlierPool, round } = context;
+  const departed = listAwaitedDepartures(poolRollout);
 
-  return summarizePool(rollout, listAwaitedDepartures(poolRollout), {
+  return summarizePool({ ...poolRollout, departed }, {
     whyNotUpdated: (member) => whyNotUpdated(context, member),
     leftAlone: [...context.leftAlone],
     whenEmpty: emptyPool,

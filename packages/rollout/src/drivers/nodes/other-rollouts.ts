@@ -1,0 +1,182 @@
+// Lets a rollout of `planNodes` share its nodes with another, or with an InPlacePool. They cannot
+// read each other's records, so they take turns as whole rollouts, and go by the nodes' marks alone.
+// InPlacePools can read each other, and take turns node by node: see `in-place-pool/sharing/`.
+//
+// A rollout writes its id on each node that it makes a candidate, and so owns that node's marks. It
+// claims a node only in a later plan, and only if that plan sees no other rollout at work on one of
+// its nodes. So of two rollouts that mark nodes at the same time, at least one sees the other.
+import { marks, type Node } from '@gardener-inplace/api';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
+import type { NodeState } from '@gardener-inplace/node-state';
+import {
+  decodeNode,
+  hasSoftTaint,
+  holdsSlot,
+  noTaintOwner,
+  poolAnnotation,
+  poolNamedIn,
+  readMarks,
+  taintOwnerOf,
+} from '@gardener-inplace/node-state/internal';
+import type { SetAsideNodes } from '../../core/record/set-aside.js';
+import { stuckMilliseconds } from '../../core/record/stall.js';
+import { planTransition, type UpdateContext } from '../../core/steps/driver.js';
+import { holdBlocker } from '../../node/hold.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { nameOf } from '../../objects/helpers.js';
+import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
+
+/** A node that has the marks of another rollout. Its phase and marks are that rollout's. */
+export interface ForeignNode extends NodeState {
+  readonly node: Node;
+  /** The id of that rollout. */
+  readonly owner: string;
+}
+
+/** What other rollouts do with the members of a pool. */
+export interface OtherRollouts {
+  /** By name. */
+  readonly foreignNodes: ReadonlyMap<string, ForeignNode>;
+  /** Those of `foreignNodes` that their rollout is updating, or is going to update. */
+  readonly busyNodes: readonly ForeignNode[];
+  /** Why the pool has to wait for its turn. Undefined if there are no `busyNodes`. */
+  readonly blocker: Blocker | undefined;
+}
+
+/**
+ * Returns the node with its owner if it has the marks of another rollout.
+ *
+ * @param isOwnId whether marks with this id are the pool's to change
+ */
+export function readForeignNode(
+  node: Node,
+  isOwnId: (id: string) => boolean,
+): ForeignNode | undefined {
+  const owner = annotationsOf(node)[poolAnnotation];
+  if (owner === undefined || isOwnId(owner)) return undefined;
+
+  const state = decodeNode(node);
+  return state.phase === 'Idle' ? undefined : { ...state, node, owner };
+}
+
+/** Decodes a node as a pool sees it that has no say in its update: in the phase `Idle`. */
+export function decodeAsIdle(node: Node): NodeState {
+  const { cordoned, attempt, lastUpdate } = readMarks(node);
+  return { phase: 'Idle', marks: { ...readMarks({}), cordoned, attempt, lastUpdate } };
+}
+
+export function observeOtherRollouts(
+  foreignNodes: ReadonlyMap<string, ForeignNode>,
+  setAside: SetAsideNodes,
+  now: string,
+): OtherRollouts {
+  const busyNodes = [...foreignNodes.values()].filter(
+    (each) => !setAside.has(nameOf(each.node)) && isBusy(each, now),
+  );
+  const first = busyNodes.find(({ phase }) => holdsSlot(phase)) ?? busyNodes[0];
+  return { foreignNodes, busyNodes, blocker: first && explainForeignNode(first, now) };
+}
+
+/** A rollout goes on without a node that has failed, is set aside or is held, and may even end. */
+function isBusy({ node, phase }: ForeignNode, now: string): boolean {
+  if (holdsSlot(phase)) return phase !== 'Failed';
+
+  const isSetAside = taintOwnerOf(node) === noTaintOwner && !hasSoftTaint(node);
+  return !isSetAside && holdBlocker(node, now) === undefined;
+}
+
+/**
+ * Returns the blocker of a wait for this node. Nothing shows whether the other rollout still runs,
+ * so the wait counts as planned only during an update that has begun recently.
+ */
+export function explainForeignNode(foreign: ForeignNode, now: string): Blocker {
+  const { node, phase, marks: nodeMarks, owner } = foreign;
+  const pool = poolNamedIn(owner);
+  const rollout = pool === undefined ? `the rollout ${owner}` : `the InPlacePool ${pool}`;
+  const cause = `${rollout} came first, and has not finished with ${nameOf(node)}`;
+
+  const claimAge = Date.parse(now) - Date.parse(nodeMarks.claim?.since ?? '');
+  const isAtWork = phase !== 'Failed' && claimAge < stuckMilliseconds;
+  if (isAtWork) return blocked('OTHER_POOL_BUSY', cause);
+
+  const help = `let it finish; if it is gone for good, remove the annotation ${poolAnnotation} from its nodes`;
+  return blocked('OTHER_POOL_FIRST', cause, { help });
+}
+
+/** Returns why another rollout keeps a member from starting. */
+export function findTurnBlocker(
+  { foreignNodes, blocker }: OtherRollouts,
+  node: Node,
+  now: string,
+): Blocker | undefined {
+  const foreign = foreignNodes.get(nameOf(node));
+  if (foreign !== undefined) return blocker ?? explainForeignNode(foreign, now);
+
+  // A user's selection is never withdrawn, so it must not wait for a rollout that waits for it.
+  return blocker !== undefined && !readMarks(node).selected ? blocker : undefined;
+}
+
+/**
+ * Drops the decisions about foreign nodes. While the pool waits for its turn, it also leaves idle
+ * nodes as they are: it makes no candidates, and the other rollout's canaries stay protected.
+ */
+export function respectOtherRollouts(
+  { nodes }: UpdateContext,
+  { foreignNodes, blocker }: OtherRollouts,
+  decisions: readonly Decision[],
+): readonly Decision[] {
+  if (foreignNodes.size === 0) return decisions;
+
+  const idleNodes = new Set(nodes.filter(({ phase }) => phase === 'Idle').map(({ name }) => name));
+  return decisions.filter(({ kind, subject }) => {
+    const name = subject.slice('Node/'.length);
+    if (foreignNodes.has(name)) return false;
+
+    const isAboutCandidacy = kind === 'candidate' || kind === 'release';
+    return blocker === undefined || !idleNodes.has(name) || !isAboutCandidacy;
+  });
+}
+
+/**
+ * Breaks the tie of two rollouts that both have candidates, and so wait for each other. The one
+ * whose id sorts first gives its candidates up, and marks them again when it is its turn.
+ */
+export function planYielding(
+  rollout: UpdateContext,
+  { busyNodes }: OtherRollouts,
+): readonly Decision[] {
+  const { id = '', nodes, slots } = rollout;
+  if (!busyNodes.some(({ owner }) => id < owner)) return [];
+
+  return decideEach(nodes, (member) => {
+    if (member.phase !== 'Candidate' || slots.has(member.name)) return undefined;
+
+    const release = planTransition(rollout, member, { kind: 'release', event: 'template-reverted' });
+    return release && { ...release, why: 'another rollout goes first' };
+  });
+}
+
+/** Writes the pool's id on its nodes that have marks without an owner, so that others see them. */
+export function planAdoptions({ id, nodes }: UpdateContext): readonly Decision[] {
+  if (id === undefined) return [];
+
+  return decideEach(nodes, ({ name, node, phase }) => {
+    if (phase === 'Idle' || poolAnnotation in annotationsOf(node)) return undefined;
+
+    const write = annotateNode(node, { [poolAnnotation]: id });
+    return decide('configure', `Node/${name}`, 'its marks have no owner', [write]);
+  });
+}
+
+const stagingKeys = [marks.staging, marks.stagingRequest];
+
+/** Hides the `prepare` of an InPlacePool, which another rollout would take for its own staging. */
+export function withoutStagingOfPools(node: Node): Node {
+  const existing = annotationsOf(node);
+  const keys = stagingKeys.filter((key) => poolNamedIn(existing[key]) !== undefined);
+  if (keys.length === 0) return node;
+
+  const annotations = { ...existing };
+  for (const key of keys) Reflect.deleteProperty(annotations, key);
+  return { ...node, metadata: { ...node.metadata, annotations } };
+}
