@@ -7,10 +7,10 @@ const firstWord = /^['"[]{0,2}([\w./-]{1,200})(?=['"\s]|$)/;
 /** Returns the program that a command line begins with, if it begins with one. */
 export const programOf = (command: string): string | undefined => firstWord.exec(command)?.[1];
 
-/** `disk is full`, `3 of 4 disks` or `exit status 100`, with no flag and nothing of a shell. */
-const statement = String.raw`(?:(?:[a-z]{1,20} ){1,2}(?:is|are|was|has)|\d+|exit (?:status|code)) (?!.{0,500}(?:[;&|=]| -))`;
+/** `disk is full`, `disk busy, retry` or `exit status 100`, with no flag and nothing of a shell. */
+const statement = String.raw`(?:(?:[a-z]{1,20} ){1,2}(?:is|are|was|has|[a-z]{1,20},)|\d+|exit (?:status|code)) (?!.{0,500}(?:[;&|=]| -))`;
 /** What follows in `Command failed: No such device` is a cause, and not a command. */
-const sentence = String.raw`[A-Z][a-z]+ [a-z]|${causeWord} (?![\d-])|${statement}`;
+const sentence = String.raw`[A-Z][A-Za-z]+ [a-z]|${causeWord} (?![\d-])|${statement}`;
 /** Matches how Node.js and execa quote a command, up to the end of the line. */
 const failedCommand = new RegExp(
   String.raw`\bCommand (failed|timed out|was killed|was canceled)((?: with| after) [\w ()]{1,60})?: (?!${sentence})([^\r\n]*)`,

@@ -162,6 +162,9 @@ describe('a seeded secret', () => {
 it.each([
   'cannot reach https://bmc-7: connection refused, ask ops@example.com',
   'Command failed: disk is full',
+  'Command failed: BMC busy, try again later',
+  'Command failed: BMC refused the image',
+  'Command failed: device busy, try again later',
   'Command failed: 3 of 4 disks',
   'Command failed: exit status 100',
   'Command failed: timeout waiting for the BMC',
