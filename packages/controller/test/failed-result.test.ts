@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { expect, it } from '@jest/globals';
 import { throwIfFailed } from '../src/node-pools/failed-result.js';
 
@@ -36,10 +35,8 @@ it.each([
   ['a rejected promise', [{ status: 'rejected', reason: new Error('busy') }], 'busy'],
   ['an error', new Error('busy'), 'busy'],
   ['a result that is not ok', { ok: false, error: 'hunter2' }, 'the result has ok: false'],
-  ['a failed process', spawnSync('false'), 'a command failed with exit code 1'],
-  ['a killed process', spawnSync('sh', ['-c', 'kill $$']), 'a command failed with SIGTERM'],
-  ['a missing program', spawnSync('/no/such/program'), 'spawnSync /no/such/program ENOENT'],
-  ["execa's failure", Object.assign(new Error('busy'), { failed: true, command: 'a' }), 'busy'],
+  ['false', false, 'the result is false'],
+  ['a list with false', [true, false], 'the result is false'],
 ])('%s is a failure', (_, result, message) => {
   expect(() => throwIfFailed(result)).toThrow(expect.objectContaining({ message }));
 });
@@ -52,8 +49,8 @@ it.each([
   ['a Response with 200', new Response()],
   ['a response with 204', { statusCode: 204, headers: {} }],
   ['a list of successes', [new Response(), 'done']],
-  ['a finished process', spawnSync('true')],
-  ["execa's success", { failed: false, command: 'a', exitCode: 0 }],
+  ['true', true],
+  ['a record with a code', { code: 200, body: 'done' }],
   ['a settled success', [{ status: 'fulfilled', value: new Response() }]],
   ['a record with a status', { status: 3 }],
   ['a Kubernetes object', { metadata: {}, status: { phase: 'Succeeded' } }],

@@ -1,6 +1,7 @@
 // Turns a thrown value into text without secrets: with its causes for the log, and with only their
 // codes for a Node.
 import { programOf, redact, redactMessage } from '@gardener-inplace/api/internal';
+import { describeCommandEnd, readCommandEnd } from './command-results.js';
 
 const maxCauses = 8;
 const maxObjectLength = 500;
@@ -85,23 +86,30 @@ function formatMessage(thrown: unknown, chain: readonly unknown[]): string {
   return message.startsWith('Command failed: ') ? text + formatEnding(thrown) : text;
 }
 
-/**
- * Removes the output from execa's messages, wherever a message repeats them. `redactMessage` knows
- * only the most common ways in which execa says how a command has ended.
- */
+/** Removes the output of commands from their errors' messages, wherever a message repeats them. */
 function withoutOutput(message: string, errors: readonly unknown[]): string {
   let text = message;
   for (const error of errors) {
-    const { command, message: fullMessage, shortMessage } = Object(error) as CommandFields;
-    const isFromExeca = typeof command === 'string' && typeof shortMessage === 'string';
-    if (!isFromExeca || typeof fullMessage !== 'string') continue;
+    const fields = Object(error) as CommandFields;
+    if (typeof fields.message !== 'string' || fields.message === '') continue;
 
-    // A caller may have put its own words before execa's message, or in its place.
-    const start = fullMessage.indexOf(shortMessage);
-    if (start === -1) continue;
-    text = text.split(fullMessage).join(fullMessage.slice(0, start + shortMessage.length));
+    text = text.split(fields.message).join(shortenMessage(fields.message, fields));
   }
   return text;
+}
+
+function shortenMessage(message: string, error: CommandFields): string {
+  const { command, shortMessage } = error;
+  if (typeof command === 'string' && typeof shortMessage === 'string') {
+    // A caller may have put its own words before execa's message, or in its place.
+    const start = message.indexOf(shortMessage);
+    return start === -1 ? message : message.slice(0, start + shortMessage.length);
+  }
+
+  // The message of zx is the command's output, and that of tinyexec has its arguments.
+  const hasOutput = 'exitCode' in error && ('stdout' in error || 'output' in error);
+  const end = hasOutput ? readCommandEnd(error) : undefined;
+  return end === undefined ? message : describeCommandEnd(end);
 }
 
 /** Reduces the commands of the errors to their program, wherever a message repeats them. */
