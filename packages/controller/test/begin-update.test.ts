@@ -40,6 +40,7 @@ it('a node that gets a new target just as its update begins is updated to that o
     stop: signal,
     closing: signal,
     onWarning: () => undefined,
+    onUpdateFailed: () => undefined,
     isStandingBy: () => false,
     wantedTarget: () => 'v3',
     isForeign: () => false,

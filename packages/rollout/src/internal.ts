@@ -27,6 +27,7 @@ export {
   reportAbandonedRollout,
   rolloutIdOf,
 } from './drivers/nodes/labelled-pool.js';
+export { isTarget } from './drivers/nodes/input.js';
 export { hasMarksOfProgram } from './drivers/nodes/snapshot.js';
 export { annotateRecord, type AnnotationChanges, readSharedLease } from './replicas/lease.js';
 export { annotateResignation, answerCompetitors, newReplica } from './replicas/replica.js';

@@ -22,7 +22,7 @@ export async function callUpdate(
   requests: NodeRequests,
   order: UpdateOrder,
 ): Promise<Outcome | 'stopped'> {
-  const { update, stop, onWarning } = context;
+  const { update, stop, onUpdateFailed } = context;
   if (stop.aborted) return 'stopped';
 
   const deadline = new Deadline(context, requests, order);
@@ -34,7 +34,7 @@ export async function callUpdate(
     if (stop.aborted) return 'stopped';
 
     const cause = deadline.signal.aborted ? new Error(timeoutMessage, { cause: error }) : error;
-    onWarning(
+    onUpdateFailed(
       `node/${requests.name}: the update to ${order.target} failed: ${describeErrorForLog(cause)}`,
     );
     return { failure: deadline.signal.aborted ? timeoutMessage : describeErrorForNode(error) };

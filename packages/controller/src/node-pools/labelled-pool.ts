@@ -29,6 +29,7 @@ import { hasLabels } from './labels.js';
 import type { NodeRolloutOptions } from './node-rollout-options.js';
 import type { NodePoolKind, PassFacts, PlannerResult } from './pool-kind.js';
 import { lastOfEachName, type NodePoolObjects } from './reader.js';
+import { invalidTargetRefusal, type TargetReader } from './target-reader.js';
 
 type LeaseAddress = NodeRolloutOptions['lease'];
 
@@ -39,11 +40,13 @@ interface LabelledPool extends Pick<NodeRolloutOptions, 'labels' | 'isUpdated'> 
   readonly policy: PoolPolicy;
   readonly gates: NonNullable<NodeRolloutOptions['gates']>;
   readonly competingTargets: CompetingTargets;
+  readonly target: TargetReader;
 }
 
 /** The options that may be functions, and so may change between plans. */
 interface Settings {
   readonly target: string;
+  readonly isTargetValid: boolean;
   readonly setAside: NodesSnapshot['setAside'];
   readonly updateStrategy: NodesOptions['updateStrategy'];
 }
@@ -59,10 +62,11 @@ interface LeaseChanges {
 export function createLabelledPool(
   options: NodeRolloutOptions,
   competingTargets: CompetingTargets,
+  target: TargetReader,
 ): NodePoolKind<NodesPlan, NodesSnapshot> {
   const { labels, policy = {}, gates = [], isUpdated } = options;
   const address = { namespace: options.lease.namespace, name: options.lease.name };
-  const pool = { options, address, labels, policy, gates, isUpdated, competingTargets };
+  const pool = { options, address, labels, policy, gates, isUpdated, competingTargets, target };
   return {
     pool: address.name,
     policy,
@@ -71,7 +75,7 @@ export function createLabelledPool(
     followsDepartedNodes: true,
     storedIn: (lease) => ({ record: readSharedLease(lease).record }),
     plan: (objects, facts) => planPool(pool, objects, facts),
-    settings: () => readSettings(options),
+    settings: () => readSettings(pool),
     standBy: (lease) => planStandby(pool, lease),
   };
 }
@@ -88,7 +92,7 @@ async function planPool(
   const knownNodes = lastOfEachName([...facts.otherNodes(), ...objects.nodes]);
   const replicas = await facts.replicas({ record, pods: objects.pods });
 
-  const { target: ownTarget, setAside, updateStrategy } = readSettings(options);
+  const { target: ownTarget, isTargetValid, setAside, updateStrategy } = readSettings(pool);
   const abandonedTarget = competingTargets.abandonedTarget();
   const target = abandonedTarget ?? ownTarget;
   const snapshot = {
@@ -108,8 +112,9 @@ async function planPool(
   };
 
   const refusals: GateRefusals = new Map();
+  const allGates = isTargetValid ? gates : [() => invalidTargetRefusal, ...gates];
   const plannerOptions = {
-    gates: gates.map((gate) => collectingRefusals(gate, refusals)),
+    gates: allGates.map((gate) => collectingRefusals(gate, refusals)),
     isUpdated: isUpdated && ((node: Node) => isUpdated(node, target)),
     updateStrategy,
   };
@@ -151,10 +156,11 @@ function planLeaseSteps(
 
 /** Returns the steps of a replica that stands by, or undefined if it is this one's turn to plan. */
 function planStandby(
-  { options, address, competingTargets }: LabelledPool,
+  pool: LabelledPool,
   lease: KubeObject | undefined,
 ): readonly Step[] | undefined {
-  const { target } = readSettings(options);
+  const { address, competingTargets } = pool;
+  const { target } = readSettings(pool);
   const turn = competingTargets.decide(lease, target);
   if (turn.kind === 'wait') return [];
   if (turn.kind !== 'ask') return undefined;
@@ -164,8 +170,9 @@ function planStandby(
   return [{ ...question, isRecord: false, onApplied }];
 }
 
-const readSettings = (options: NodeRolloutOptions): Settings => ({
-  target: typeof options.target === 'function' ? options.target() : options.target,
+const readSettings = ({ options, target }: LabelledPool): Settings => ({
+  target: target.read(),
+  isTargetValid: target.isValid(),
   setAside: options.setAside?.(),
   updateStrategy: readStrategy(options),
 });

@@ -47,7 +47,8 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    * What the nodes are to run, such as a version. A function is asked at least every 10 seconds. If
    * replicas disagree, the target that was set last wins, and the other replicas stand by.
    *
-   * A target has 1 to 200 ASCII characters, without spaces.
+   * A target has 1 to 200 ASCII characters, without spaces. If a function returns anything else
+   * after the start, running updates finish, and no other begins until the target is valid again.
    *
    * A replica on standby never takes over. If the active replica is gone before its rollout has
    * finished, the other one reports `MANAGED_ELSEWHERE`. Start a replica with the newer target
@@ -64,9 +65,11 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    */
   readonly target: string | (() => string);
   /**
-   * Updates one drained node. It has failed if it throws, or resolves with an HTTP response whose
-   * status is not 2xx, a failed process, a rejected result of `Promise.allSettled`, an `Error` or
-   * `{ ok: false }`. Any other result is a success. It is called once per attempt, and again only
+   * Updates one drained node. It has failed if it throws, or resolves with `false`, an `Error`,
+   * `{ ok: false }`, an HTTP response whose status is not 2xx, a rejected result of
+   * `Promise.allSettled`, or a command that has not exited with 0. The commands of `child_process`,
+   * execa, zx, node-ssh, tinyexec and shelljs are recognized, and one that still runs has failed.
+   * Any other result is a success. It is called once per attempt, and again only
    * after a stop, a crash, a lost connection or a retry, and a new drain. `signal` aborts at the
    * policy's `updateTimeout` and when the rollout's own signal does, and for no other reason.
    * Default: agents update the nodes.
@@ -136,8 +139,8 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
   readonly onApplied?: ((plan: NodesPlan, snapshot: NodesSnapshot) => void) | undefined;
   /**
    * Called when an update or a request fails, the pool is empty, it waits for another rollout, or
-   * it needs manual action.
-   * Default: they are written to standard error.
+   * it needs manual action. A warning is repeated at most every five minutes, unless it is about
+   * another failed update. Default: they are written to standard error.
    */
   readonly onWarning?: ((text: string) => void) | undefined;
 }

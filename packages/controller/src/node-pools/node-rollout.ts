@@ -11,9 +11,10 @@ import { describeErrorForLog } from './error-text.js';
 import { createLabelledPool } from './labelled-pool.js';
 import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
 import { runNodePool } from './run.js';
+import { TargetReader } from './target-reader.js';
 import type { Update } from './update-context.js';
 import { Updates } from './updates.js';
-import { createStderrWarner } from './warnings.js';
+import { withoutRepeats } from './warnings.js';
 
 const resignMilliseconds = 5000;
 
@@ -44,7 +45,7 @@ const resignMilliseconds = 5000;
  * @param signal stops the rollout, and aborts the running calls of `update`. Default: it runs until
  *   `isFinal` ends it.
  * @throws the errors of `runConductor`; TypeError if an option is misspelt, misplaced or invalid,
- *   or if the target or the result of a gate is invalid.
+ *   or if the first target or the result of a gate is invalid.
  * @example
  * await runNodeRollout({
  *   client,
@@ -86,7 +87,7 @@ class NodeRollout {
 
     const policy = resolvePolicy(options.policy ?? {});
     const timeoutMilliseconds = policy.updateTimeoutMilliseconds;
-    const { onWarning, warnOutsideLoop } = this.callbacks;
+    const { onWarning, warnOutsideLoop, onUpdateFailed } = this.callbacks;
     this.competingTargets = new CompetingTargets(clock, timeoutMilliseconds, onWarning);
 
     const updateOptions = {
@@ -97,6 +98,7 @@ class NodeRollout {
       drainPodSelector: policy.drainPodSelector,
       clock,
       onWarning: warnOutsideLoop,
+      onUpdateFailed,
       isStandingBy: () => this.competingTargets.isStandingBy(),
     };
     this.updates = update === undefined ? undefined : new Updates(updateOptions, stop);
@@ -127,10 +129,14 @@ class NodeRollout {
 
   private runLoop(): Promise<NodesPlan | undefined> {
     const { client, clock, recorder, metrics } = this.options;
+    const { onWarning, isFinal } = this.callbacks;
+    const target = new TargetReader(this.options.target, onWarning);
     return runNodePool(
-      createLabelledPool(this.options, this.competingTargets),
+      createLabelledPool(this.options, this.competingTargets, target),
       {
         ...this.callbacks,
+        // A plan for the last valid target says nothing about the one that is meant.
+        isFinal: isFinal && ((plan) => target.isValid() && isFinal(plan)),
         target: client,
         clock,
         recorder,
@@ -158,14 +164,18 @@ class NodeRollout {
 
 /** Wraps the caller's callbacks, so that an error of one ends the rollout and not the process. */
 function guardCallbacks(options: NodeRolloutOptions, guard: CallbackGuard, clock: Clock) {
-  const onWarning =
-    guard.catchRejections(options.onWarning) ?? createStderrWarner(options.lease.name, clock);
+  const writeToStandardError = (text: string): unknown =>
+    process.stderr.write(`warning: pool ${options.lease.name}: ${text}\n`);
+  const warnAlways = guard.catchRejections(options.onWarning) ?? writeToStandardError;
+  const onWarning = withoutRepeats(warnAlways, clock);
   return {
     onWatching: guard.catchRejections(options.onWatching),
     onAnswer: guard.catchRejections(options.onAnswer),
     onApplied: guard.catchRejections(options.onApplied?.bind(options)),
     onWarning,
     warnOutsideLoop: guard.catchThrows(onWarning),
+    // A retry may fail like the attempt before it, which is news all the same.
+    onUpdateFailed: guard.catchThrows(warnAlways),
     isFinal: options.isFinal && requireSynchronousIsFinal(options.isFinal),
   };
 }

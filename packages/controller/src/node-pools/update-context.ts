@@ -17,6 +17,8 @@ export interface UpdateOptions {
   readonly clock: Clock;
   /** Must not throw. */
   readonly onWarning: (text: string) => void;
+  /** Takes the warning about a failed call of `update`. Must not throw. */
+  readonly onUpdateFailed: (text: string) => void;
   /** Whether a replica with another target is active. */
   readonly isStandingBy: () => boolean;
 }

@@ -4,22 +4,22 @@ import type { Clock } from '@gardener-inplace/kube-runtime';
 const warningRepeatMilliseconds = 5 * 60_000;
 
 /**
- * Creates a function that writes a warning to standard error. Plans and retries repeat their
- * warnings, so the same one is written only every five minutes.
+ * Wraps a function that takes warnings. Plans and retries repeat their warnings, so the same one is
+ * passed on only every five minutes.
  */
-export function createStderrWarner(
-  pool: string,
+export function withoutRepeats(
+  onWarning: (text: string) => void,
   clock: Pick<Clock, 'monotonic'>,
 ): (text: string) => void {
-  const writtenAt = new Map<string, number>();
+  const passedAt = new Map<string, number>();
   return (text) => {
     const now = clock.monotonic();
-    for (const [earlier, at] of writtenAt) {
-      if (now - at >= warningRepeatMilliseconds) writtenAt.delete(earlier);
+    for (const [earlier, at] of passedAt) {
+      if (now - at >= warningRepeatMilliseconds) passedAt.delete(earlier);
     }
-    if (writtenAt.has(text)) return;
-    writtenAt.set(text, now);
-    process.stderr.write(`warning: pool ${pool}: ${text}\n`);
+    if (passedAt.has(text)) return;
+    passedAt.set(text, now);
+    onWarning(text);
   };
 }
 
