@@ -3,6 +3,7 @@
 
 export { customResources, type CustomResourceTraits } from './custom-resources.js';
 export { own, parseJson, sameContent } from './helpers/json.js';
+export { commandLogs } from './command-logs.js';
 export { groupBy, listed } from './helpers/lists.js';
 export { controllerOf } from './helpers/objects.js';
 export { isSafeInCode, mayBeCode, scriptIndex } from './helpers/scripts.js';

@@ -1,3 +1,5 @@
+import { commandLogs } from '@gardener-inplace/api/internal';
+
 /** Where things are on a node. */
 export const paths = {
   /** The agent's journal. */
@@ -11,7 +13,7 @@ export const paths = {
    */
   inProgress: '/var/lib/gardener-inplace-node-agent/in-progress-osc.yaml',
   lock: '/var/lib/gardener-inplace-node-agent/agent.lock',
-  commandOutput: '/var/lib/gardener-inplace-node-agent/os-update.log',
+  commandOutput: commandLogs.update,
   /** Runs the OS update command, and notes in the next file that it began and how it ended. */
   commandSupervisor: '/var/lib/gardener-inplace-node-agent/run-os-update.cjs',
   commandTrace: '/var/lib/gardener-inplace-node-agent/end-of-os-update.log',

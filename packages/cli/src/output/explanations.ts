@@ -92,6 +92,7 @@ export function describeNode({ pool, report }: NodeInPool, details: NodeDetails)
     ...describeNodeStaging(report),
     ...versionLines(pool, [report], versions),
     ...(pool.nodeLine === undefined ? [] : [pool.nodeLine(report)]),
+    ...commandLogLines(pool, report),
     ...softTaintLines([report], 'it until it is updated'),
     ...evacuationLines(report),
     ...notes.map((note) => `note: ${note}`),
@@ -165,6 +166,20 @@ function agentProblemLines({ agentProblems = [] }: NodeReport): Lines {
     const title = problem.since ? `agent problem since ${problem.since}` : 'agent problem';
     return `${title}: ${problemText(problem)}`;
   });
+}
+
+/** The output of a pool's commands may hold secrets, so no cluster object has it. */
+function commandLogLines(pool: ReportedPool, report: NodeReport): Lines {
+  const files = pool.commandLogs?.(report) ?? [];
+  if (files.length === 0) return [];
+
+  const { readOnHost, readThroughPod } = pool.advice.commands;
+  return [
+    'to read what its commands have printed, run this on the host:',
+    `  ${readOnHost(files)}`,
+    'or this, and then delete the pod that it creates, whose log has that output:',
+    `  ${readThroughPod(report.node, files)}`,
+  ];
 }
 
 function evacuationLines({ evacuations }: NodeReport): Lines {

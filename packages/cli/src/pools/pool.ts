@@ -146,6 +146,8 @@ export interface PoolFigures {
   readonly cells: Readonly<Partial<Record<'MACHINE' | 'AGENT', (node: NodeReport) => string>>>;
   /** Returns the line of `explain` with the same facts as those columns. */
   nodeLine?(node: NodeReport): string;
+  /** Lists the files on the node's host that have the output of a command that may have failed. */
+  commandLogs?(node: NodeReport): readonly string[];
 }
 
 /** Why a report may be out of date or incomplete, and what to do about it. */

@@ -153,15 +153,21 @@ type Case = readonly [
   action?: BlockerAction['type'],
 ];
 
-/** These have way-back.slow.test.ts. */
-const ofWayBack = ['cordon', 'uncordon', 'deletePods'] as const;
+/** The way back has way-back.slow.test.ts. The others need a host, which the suite kubeadm has. */
+const testedElsewhere = [
+  'readOnHost',
+  'readThroughPod',
+  'cordon',
+  'uncordon',
+  'deletePods',
+] as const;
 
 /**
  * By command. The advice also ends with the `--kubeconfig` that was typed. A leading `!` stands for
  * kubectl itself.
  */
 const cases: Readonly<
-  Record<Exclude<keyof Commands, (typeof ofWayBack)[number]>, readonly Case[]>
+  Record<Exclude<keyof Commands, (typeof testedElsewhere)[number]>, readonly Case[]>
 > = {
   retry: [
     [after(auto, fails('gpu-1')), `status ${n}`, `retry gpu-1 ${n}`, 'retry'],
@@ -400,7 +406,7 @@ it('has a case for every command and for every type of action', () => {
     Object.keys(commandsFor({ flags: {} })).filter(
       (key) => !cases[key as keyof typeof cases]?.length,
     ),
-  ).toEqual(ofWayBack);
+  ).toEqual(testedElsewhere);
   expect(
     Object.keys(requestsByAction).filter((type) => !rows.some(([, , , action]) => action === type)),
   ).toEqual([]);

@@ -232,3 +232,22 @@ it('drain-check says that it has left out the pods that stay', async () => {
   ]);
   expect(stdout).toMatch(/^Checked 1 node\. No problems found[^]*leaves 1 of 1 pod in place/m);
 });
+
+describe("explain names the logs with the output of a pool's commands", () => {
+  const packages = plainPool('packages', { apply: ['upgrade'] });
+  const staging = {
+    [marks.staging]: JSON.stringify({ state: 'failed', checksum: 'pool:packages:1' }),
+  };
+
+  it.each<[string, Node, readonly string[]]>([
+    ['a failed update', failedNode('n', packages), ['os-update.log', 'up-to-date.log']],
+    ['a failed reboot', failedNode('n', workers), ['up-to-date.log']],
+    ['a failed prepare', plainNode('n', packages, 'outdated', {}, staging), ['os-update.log']],
+    ['a failed upToDate', plainNode('n', packages, 'error'), ['up-to-date.log']],
+    ['a node that only waits', plainNode('n', packages, 'outdated'), []],
+  ])('for %s', async (_, node, logs) => {
+    const { stdout } = await fromFiles('explain n', [packages, workers, node]);
+    const logsIn = (command: RegExp) => command.exec(stdout)?.[0].match(/[\w-]+\.log/g) ?? [];
+    expect([logsIn(/sudo tail .*/), logsIn(/kubectl debug node\/n .*/)]).toEqual([logs, logs]);
+  });
+});

@@ -12,7 +12,7 @@ import type {
 } from '@gardener-inplace/node-update';
 import { longestTimer, messageOf, paths } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
-import { createRelay, cutBack, type OutputRelay, readEndOfOutput } from './command-output.js';
+import { cutBack, readEndOfOutput } from './command-output.js';
 import { buildQuestionPrefix, restoreAnswer, turnOffExpansion } from './command-prefix.js';
 import { findCommandProcesses, stopProcesses } from './command-processes.js';
 import {
@@ -68,13 +68,10 @@ type RunnerFiles = Readonly<Record<'commandOutput' | 'commandTrace' | 'commandSu
 interface RunnerOptions extends Required<CommandRunnerOptions> {
   /** The command changes nothing, so it needs no sync. */
   readonly isQuestion?: boolean;
-  /** Receives the output about once a second. If there is too much, only its end is passed on. */
-  readonly onLine?: (line: string) => void;
 }
 
 interface Runner extends RunnerOptions {
   readonly files: RunnerFiles;
-  readonly relay: OutputRelay | undefined;
 }
 
 /** One call of `run`, with the paths under which this process finds its files. */
@@ -85,8 +82,6 @@ interface Invocation {
   readonly commandPath: string;
   readonly outputFile: string;
   readonly output: FileHandle;
-  /** The intervals to clear when the call ends. */
-  readonly timers: NodeJS.Timeout[];
 }
 
 interface CommandEnd extends Omit<CommandResult, 'output'> {
@@ -94,7 +89,6 @@ interface CommandEnd extends Omit<CommandResult, 'output'> {
   readonly wasStopped?: boolean;
 }
 
-const relayIntervalMilliseconds = 1000;
 const cutBackIntervalMilliseconds = 20;
 const syncDeadlineMilliseconds = 600_000;
 
@@ -102,8 +96,8 @@ const syncDeadlineMilliseconds = 600_000;
  * Creates a runner that uses the given files. They hold the output and the trace of one command, so
  * each kind of command needs files of its own.
  */
-export function createRunnerWith(files: RunnerFiles, options: RunnerOptions): CommandRunner {
-  const runner = { ...options, files, relay: options.onLine && createRelay(options.onLine) };
+function createRunnerWith(files: RunnerFiles, options: RunnerOptions): CommandRunner {
+  const runner = { ...options, files };
   return {
     run: (request, signal) => runCommand(runner, request, signal),
     isRunning: (attempt) => isRunning(runner, attempt),
@@ -135,7 +129,7 @@ async function runCommand(
   request: CommandRequest,
   signal: AbortSignal,
 ): Promise<CommandResult> {
-  const { files, relay } = runner;
+  const { files } = runner;
   const { attempt } = request;
   signal.throwIfAborted();
 
@@ -156,22 +150,16 @@ async function runCommand(
   await makeDirectory(dirname(outputFile));
   await rm(outputFile, { force: true });
   const output = await open(outputFile, 'ax', 0o600);
-  const timers = [
-    setInterval(() => {
-      void relay?.(outputFile, attempt, { hasEnded: false });
-    }, relayIntervalMilliseconds),
-  ];
 
   try {
-    const invocation = { request, signal, prefix, commandPath, outputFile, output, timers };
+    const invocation = { request, signal, prefix, commandPath, outputFile, output };
     const { wasStopped, ...end } = await runWithTrace(runner, invocation, traceFile);
 
     // The trace knows how the command itself ended, whereas `end` may describe its supervisor.
     // After a stop at the deadline, the deadline is what has to be reported.
     const tracedResult = wasStopped ? undefined : (await readTrace(traceFile, attempt))?.result;
-    return { ...(tracedResult ?? end), output: await collectOutput(runner, attempt) };
+    return { ...(tracedResult ?? end), output: await collectOutput(runner) };
   } finally {
-    for (const timer of timers) clearInterval(timer);
     await output.close();
   }
 }
@@ -207,19 +195,12 @@ async function runWithTrace(
  */
 async function spawnAndWait(
   runner: Runner,
-  { request, signal, prefix, commandPath, outputFile, output, timers }: Invocation,
+  { request, signal, prefix, commandPath, outputFile, output }: Invocation,
   supervisor: readonly string[] = [],
 ): Promise<CommandEnd> {
   const { root, isQuestion } = runner;
   const { args, deadlineMilliseconds, attempt, environment } = request;
   const isSupervised = supervisor.length > 0;
-  if (!isSupervised) {
-    timers.push(
-      setInterval(() => {
-        void cutBack(outputFile, output).catch(() => undefined);
-      }, cutBackIntervalMilliseconds),
-    );
-  }
 
   const [program = '', ...programArgs] = [...prefix, ...supervisor, commandPath, ...args];
   const child = spawn(program, programArgs, {
@@ -228,8 +209,13 @@ async function spawnAndWait(
     env: { ...process.env, ...environment, INPLACE_ROOT: root, INPLACE_ATTEMPT: attempt },
   });
   const ending = waitForExit(child, deadlineMilliseconds, signal);
+  const limitOutput = (): void => {
+    void cutBack(outputFile, output).catch(() => undefined);
+  };
+  const limiter = isSupervised ? undefined : setInterval(limitOutput, cutBackIntervalMilliseconds);
   // A failure to record the session is ignored. The processes can still be found by their attempt.
   await Promise.allSettled([ending, recordSession(runner, child.pid, attempt)]);
+  clearInterval(limiter);
   const end = await ending;
 
   if (end === 'deadline') {
@@ -266,31 +252,21 @@ async function stopCommand(runner: Runner, attempt: string): Promise<void> {
 }
 
 /**
- * Returns the trace of an attempt, with the output if it has ended. Also relays any new output, and
- * removes the temporary file of a supervisor that was killed.
+ * Returns the trace of an attempt, with the output if it has ended. Also removes the temporary file
+ * of a supervisor that was killed.
  */
 async function collectTrace(runner: Runner, attempt: string): Promise<CommandTrace | undefined> {
-  const { files, relay } = runner;
-  const traceFile = await locateFile(runner, files.commandTrace);
-  const isAlive = await isRunning(runner, attempt);
-  if (!isAlive) await removeTraceDraft(traceFile);
+  const traceFile = await locateFile(runner, runner.files.commandTrace);
+  if (!(await isRunning(runner, attempt))) await removeTraceDraft(traceFile);
 
   const trace = await readTrace(traceFile, attempt);
-  if (trace?.result !== undefined) {
-    return { result: { ...trace.result, output: await collectOutput(runner, attempt) } };
-  }
-  if (trace !== undefined) {
-    await relay?.(await locateFile(runner, files.commandOutput), attempt, { hasEnded: !isAlive });
-  }
-  return trace;
+  if (trace?.result === undefined) return trace;
+  return { result: { ...trace.result, output: await collectOutput(runner) } };
 }
 
-/** Relays the last lines of a command that has ended, and returns the end of its output. */
-async function collectOutput(runner: Runner, attempt: string): Promise<string> {
-  const file = await locateFile(runner, runner.files.commandOutput);
-  await runner.relay?.(file, attempt, { hasEnded: true });
-
-  const { bytes } = await readEndOfOutput(file);
+/** Returns the end of the output of a command that has ended. */
+async function collectOutput(runner: Runner): Promise<string> {
+  const bytes = await readEndOfOutput(await locateFile(runner, runner.files.commandOutput));
   const isComplete = bytes.length < outputBytes.kept;
   return isComplete ? bytes.toString() : dropCutOffLine(bytes.toString());
 }

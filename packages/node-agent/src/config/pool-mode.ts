@@ -1,6 +1,7 @@
 // Runs the agent with `inPlacePools: true`. It then uses the kubelet's credentials and runs the
 // commands of InPlacePools, instead of applying an OperatingSystemConfig.
 import { dirname } from 'node:path';
+import { commandLogs } from '@gardener-inplace/api/internal';
 import {
   type ClosableKubeClient,
   isKubeError,
@@ -8,7 +9,6 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import {
   defaultTimeouts,
-  errorDetail,
   paths,
   type PoolPorts,
   readText,
@@ -17,12 +17,12 @@ import {
 } from '@gardener-inplace/node-update/internal';
 import { acquireAgentLock } from '../adapters/agent-lock.js';
 import { belowRoot } from '../adapters/below-root.js';
-import { createQuestionRunner, createRunnerWith } from '../adapters/command-runner.js';
-import { canSupervise } from '../adapters/command-trace.js';
+import { createCommandRunner, createQuestionRunner } from '../adapters/command-runner.js';
 import { checkDisk } from '../adapters/disk-check.js';
 import { execute, outputOf } from '../adapters/execute.js';
 import { createPoolList } from '../adapters/pool-list.js';
 import { systemClock } from '../adapters/system-clock.js';
+import { keepingOutputOfEachPool } from '../adapters/up-to-date-log.js';
 import { layout } from '../install/layout.js';
 import { type AgentConfig, defaultHealth } from './agent-config.js';
 import { withExistingKubeconfig } from './kubelet-kubeconfig.js';
@@ -34,8 +34,6 @@ export interface Connection {
   readonly client: ClosableKubeClient;
   readonly config: AgentConfig;
 }
-
-const maximumLoggedLineLength = 2000;
 
 /**
  * Opens a client with the kubelet's kubeconfig. It waits for that file, which the kubelet writes
@@ -99,15 +97,12 @@ function createPoolPorts({ config, client, ports, signal }: RunningProgram): Poo
   const stateDirectory = dirname(paths.journal);
   const upToDateFiles = {
     ...paths,
-    commandOutput: `${stateDirectory}/up-to-date.log`,
+    commandOutput: commandLogs.upToDate,
     commandTrace: `${stateDirectory}/start-of-up-to-date.log`,
   };
 
-  const onLine = (line: string): void =>
-    ports.logger.info(
-      { output: errorDetail(line).slice(0, maximumLoggedLineLength) },
-      'output of the command',
-    );
+  const questions = createQuestionRunner(upToDateFiles, { root, prefix: commandPrefix });
+
   const runSystemctl = (verb: string) =>
     execute(systemctl, [verb], {
       deadlineMilliseconds: 60_000,
@@ -116,15 +111,10 @@ function createPoolPorts({ config, client, ports, signal }: RunningProgram): Poo
 
   return {
     ...ports,
-    commands: createRunnerWith(paths, {
-      root,
-      prefix: commandPrefix,
-      supervise: canSupervise(),
-      onLine,
-    }),
+    commands: createCommandRunner({ root, prefix: commandPrefix }),
     // Below another root, this machine's kubelet is not the node's.
     kubelet: root === '/' || kubeletHealthURL !== undefined ? ports.kubelet : undefined,
-    questions: createQuestionRunner(upToDateFiles, { root, prefix: commandPrefix }),
+    questions: keepingOutputOfEachPool(questions, root),
     listPools: createPoolList(client, signal),
     reboot: async () => {
       await runSystemctl('reboot');

@@ -11,7 +11,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { createRunnerWith } from '../../src/adapters/command-runner.js';
 import {
   type CommandRequest,
   type CommandResult,
@@ -160,26 +159,6 @@ describeOnLinux('the OS update command', () => {
     const { exitCode, output } = await commands.run(request(script('loud', lines)), signal);
     expect([exitCode, output.slice(-4)]).toEqual([0, 'end\n']);
     expect(Number(readFileSync(join(root, 'size'), 'utf8'))).toBeLessThanOrEqual(2 ** 20);
-  });
-
-  it('passes each line on once, the first while it still runs', async () => {
-    const lines: string[] = [];
-    const onLine = (line: string): void => {
-      lines.push(line);
-      writeFileSync(join(root, 'go'), '');
-    };
-    const runner = createRunnerWith(paths, { root, prefix: [], supervise: true, onLine });
-    await runner.run(
-      request(
-        script(
-          'update',
-          `printf 'one\\ntw'; while [ ! -e ${root}/go ]; do sleep 0.02; done; printf o`,
-        ),
-      ),
-      signal,
-    );
-    await runner.traceOf?.(`test-${root}`);
-    expect(lines).toEqual(['one', 'two']);
   });
 
   it('may take longer than a timer can tell', async () => {

@@ -50,8 +50,6 @@ export interface PoolFacts {
 
 export interface Answer {
   readonly report: HostReport;
-  /** What it printed, ready to end a message. */
-  readonly output: string;
   /** Monotonic. */
   readonly since: number;
 }

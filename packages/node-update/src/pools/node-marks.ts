@@ -48,10 +48,7 @@ export function reportNotes(node: Node, pools: readonly Shown[], areAll = false)
   );
 }
 
-/**
- * The output of a failing command often differs every time, so a new detail alone is not written at
- * once.
- */
+/** A command may end differently each time, so a new detail alone is not written at once. */
 function isShown(report: HostReport, shown: HostReport | undefined): boolean {
   if (
     shown?.revision !== report.revision ||

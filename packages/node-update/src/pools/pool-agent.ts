@@ -4,6 +4,7 @@ import { marks } from '@gardener-inplace/api';
 import { createNotifier } from '../agent/notifier.js';
 import { linkedSignal } from '../linked-signal.js';
 import { monotonic } from '../monotonic.js';
+import { paths } from '../paths.js';
 import type { CommandRequest, CommandResult, CommandRunner } from '../ports.js';
 import { errorDetail } from '../problems/error-detail.js';
 import { isForbidden, ProblemError } from '../problems/problem.js';
@@ -12,7 +13,7 @@ import { type Command, type OpenJournal, openPoolJournal, type PoolJournal } fro
 import { decidePoolAction } from './next.js';
 import { observeForPools, type PoolAgent, type PoolMemory, type PoolPorts } from './observe.js';
 import { isRebootRequestUnanswered } from './run-reboot.js';
-import { buildCommandRequest, buildHostReport, poolOf, describeOutput, type Work } from './work.js';
+import { buildCommandRequest, buildHostReport, poolOf, type Work } from './work.js';
 
 /** What one pass of the loop acts with. */
 interface ActionContext {
@@ -192,8 +193,10 @@ async function actOnSavedJournal(
   }
 
   if (command !== undefined) {
-    logger.info({ command: command.name, revision: command.work.revision }, 'running a command');
-    const request = buildCommandRequest(command.work, command.name, command.id);
+    const { name, work } = command;
+    const fields = { command: name, revision: work.revision, outputIn: paths.commandOutput };
+    logger.info(fields, 'running a command');
+    const request = buildCommandRequest(work, name, command.id);
     memory.ended = await runPoolCommand(commands, request, agent);
   }
 }
@@ -210,7 +213,7 @@ async function runUpToDate(work: Work, { agent, memory }: ActionContext): Promis
   const previousState = memory.answers.get(pool)?.report.state;
   if (report.state !== previousState) logger.info({ ...report }, 'asked the host');
 
-  const answer = { report, output: describeOutput(result), since: monotonic(clock) };
+  const answer = { report, since: monotonic(clock) };
   memory.answers = new Map(memory.answers).set(pool, answer);
 }
 
@@ -230,15 +233,9 @@ async function stopOverdueCommand(
   { id, work }: Command,
   { agent, memory }: ActionContext,
 ): Promise<void> {
-  const { commands } = agent.ports;
-  await commands.stop(id);
-
-  const trace = await commands.traceOf?.(id);
-  memory.ended = {
-    exitCode: undefined,
-    output: trace?.result?.output ?? '',
-    problem: `stopped after ${work.timeout / 1000} s`,
-  };
+  await agent.ports.commands.stop(id);
+  const problem = `stopped after ${work.timeout / 1000} s`;
+  memory.ended = { exitCode: undefined, output: '', problem };
 }
 
 /** Asks the init system to reboot, and remembers when it was asked and whether it refused. */

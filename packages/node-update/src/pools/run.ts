@@ -156,15 +156,11 @@ function hasRebootedDuringRun({ bootID }: PoolFacts, { order }: PoolRun): boolea
   return bootID !== order.attempt.bootID;
 }
 
-function describeFailedCheck(
-  facts: PoolFacts,
-  run: PoolRun,
-  { report, output }: Answer,
-): PoolFailure {
+function describeFailedCheck(facts: PoolFacts, run: PoolRun, { report }: Answer): PoolFailure {
   if (report.state === 'error') return `HOST_STATE_UNKNOWN: ${report.detail}`;
 
   const workDone = describeWorkDone(facts, run);
-  return `STILL_OUTDATED: upToDate still exits with 1 ${workDone}; correct the pool or the host, then retry${output}`;
+  return `STILL_OUTDATED: upToDate still exits with 1 ${workDone}; correct the pool or the host, then retry`;
 }
 
 function describeWorkDone(facts: PoolFacts, run: PoolRun): string {

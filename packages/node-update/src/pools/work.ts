@@ -1,12 +1,6 @@
 import type { InPlacePool } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
-import {
-  quoteOutput,
-  redact,
-  replaceVariables,
-  scriptIndex,
-  withOlderNames,
-} from '@gardener-inplace/api/internal';
+import { replaceVariables, scriptIndex, withOlderNames } from '@gardener-inplace/api/internal';
 import type { HostReport } from '@gardener-inplace/node-state/agent';
 import { checkPolicy, resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { CommandRequest, CommandResult } from '../ports.js';
@@ -121,19 +115,9 @@ export function buildHostReport(
   return { revision, state: 'error', at, detail: describeEnd('upToDate', result) };
 }
 
-const longestOutput = 700;
-
-const toSingleLine = (text: string): string =>
-  redact(text)
-    .replaceAll(/[\p{Cc}\s]+/gu, ' ')
-    .trim();
-
-/** Formats the end of a command's output as the last part of a message. */
-export function describeOutput({ output }: CommandResult): string {
-  const line = toSingleLine(output);
-  return line === '' ? '' : quoteOutput(line.slice(-longestOutput));
-}
-
-/** One bounded line for the Node. */
-export const describeEnd = (name: string, result: CommandResult): string =>
-  `${name}: ${toSingleLine(result.problem ?? `exit status ${result.exitCode}`).slice(0, 200)}${describeOutput(result)}`;
+/**
+ * Says how a command has ended, for the Node. Its output stays on the host, because no filter
+ * recognizes every secret.
+ */
+export const describeEnd = (name: string, { problem, exitCode }: CommandResult): string =>
+  `${name}: ${problem?.replaceAll(/\s+/g, ' ').slice(0, 200) ?? `exit status ${exitCode}`}`;

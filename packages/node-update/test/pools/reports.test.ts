@@ -8,22 +8,8 @@ describe('the host report', () => {
   it.each<[Partial<CommandResult>, string, string | undefined]>([
     [{ exitCode: 0 }, 'up-to-date', undefined],
     [{ exitCode: 1, output: 'old' }, 'outdated', undefined],
-    [
-      { exitCode: 2, output: 'see https://u:p@host/a?token=1\n' },
-      'error',
-      'upToDate: exit status 2, output: see https://host',
-    ],
-    [
-      { exitCode: 2, output: `+ a=hunter2\n+ ask ${'x'.repeat(5000)} hunter2\nask: no space\n` },
-      'error',
-      'upToDate: exit status 2, output: [trace] [trace: ask] ask: no space',
-    ],
+    [{ exitCode: 2, output: 'swordfish' }, 'error', 'upToDate: exit status 2'],
     [{ exitCode: undefined, problem: 'spawn ask ENOENT' }, 'error', 'upToDate: spawn ask ENOENT'],
-    [
-      { exitCode: 9, output: 'x'.repeat(5000) },
-      'error',
-      `upToDate: exit status 9, output: ${'x'.repeat(700)}`,
-    ],
   ])('case %# of how upToDate ends', async (result, state, detail) => {
     const host = createHost(pool(), { ask: () => result });
     await host.pass(1);

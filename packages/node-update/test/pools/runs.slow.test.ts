@@ -134,7 +134,7 @@ describe('a run', () => {
       { reboot: 'Always' },
       { apply: () => ({ exitCode: 3, output: 'no\nluck' }) },
       'apply',
-      'APPLY_FAILED: apply: exit status 3, output: no luck',
+      'APPLY_FAILED: apply: exit status 3',
     ],
     [
       'fails at the deadline',
@@ -162,7 +162,7 @@ describe('a run', () => {
       {},
       { ask: () => ({ exitCode: 1, output: 'runs 6.1\n' }) },
       'apply',
-      'then retry, output: runs 6.1',
+      'then retry',
     ],
     [
       'trusts an apply that has signalled its own group',
@@ -271,7 +271,7 @@ describe('a run', () => {
     expect([host.result(), host.problems.current()]).toEqual(['successful', []]);
   });
 
-  it('quotes the output of an apply whose children had to be stopped at the deadline', async () => {
+  it('fails an apply whose children had to be stopped at the deadline', async () => {
     const apply = ({ state }: Host) => {
       state.hasChildren = true;
       return { exitCode: 137, output: 'waiting for https://mirror.test/kernel?token=secret' };
@@ -279,9 +279,7 @@ describe('a run', () => {
     const host = createHost(pool(), { apply });
     host.drain();
     await host.pass(120);
-    expect(host.result()).toMatch(
-      /^APPLY_FAILED: apply: stopped after \d+ s, output: waiting for https:\/\/mirror.test$/,
-    );
+    expect(host.result()).toMatch(/^APPLY_FAILED: apply: stopped after \d+ s$/);
   });
 
   it('repeats a killed apply only after its children have ended', async () => {

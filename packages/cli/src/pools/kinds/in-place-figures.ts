@@ -1,13 +1,14 @@
 // Builds the state of an InPlacePool for `status` and `explain`, with what each node's agent
 // reports.
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { own } from '@gardener-inplace/api/internal';
+import { commandLogs, own } from '@gardener-inplace/api/internal';
 import {
   assignmentOf,
   type HostReport,
   hostReportOf,
   poolView,
 } from '@gardener-inplace/node-state/agent';
+import type { NodeReport } from '@gardener-inplace/rollout';
 import { type InPlacePoolPlan, planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { limitLines } from '../../output/pool-lines.js';
 import { summarizePlan } from '../../output/pool-report.js';
@@ -60,7 +61,24 @@ export function buildInPlacePoolFigures(
     validationWarnings: review.warnings.filter((warning) => !isInReport(warning)),
     cells: { AGENT: ({ node }) => formatAgentCell(own(agentReports, node)) },
     nodeLine: ({ node }) => formatAgentLine(own(agentReports, node)),
+    commandLogs: (node) => listCommandLogs(pool, node, own(agentReports, node.node)),
   };
+}
+
+function listCommandLogs(
+  { spec }: Snapshot['pool'],
+  { phase, staging }: NodeReport,
+  agentReport: AgentReport | undefined,
+): readonly string[] {
+  const hasFailed = phase === 'Failed';
+  const hasUpdateCommand = spec.prepare !== undefined || spec.apply !== undefined;
+
+  const logs: string[] = [];
+  if (staging?.report?.state === 'failed' || (hasFailed && hasUpdateCommand)) {
+    logs.push(commandLogs.update);
+  }
+  if (hasFailed || agentReport?.state === 'error') logs.push(commandLogs.upToDate);
+  return logs;
 }
 
 /** Returns `manualMaximumParallel` if the pool is manual and sets it. */

@@ -153,6 +153,38 @@ const reboots: Scene = async function* (stage) {
   await stage.kubectl('delete', example('reboot'));
 };
 
+const plugin = ({ cluster }: Stage, ...args: string[]): Promise<string> =>
+  cluster.asAdmin(process.execPath, inRepository('packages/cli/dist/bin.js'), ...args);
+
+/** Runs the commands that `explain` advises for the output of a node's failed command. */
+async function* readOutput(stage: Stage, node: string, output: string): AsyncIterable<Check> {
+  const objects = await stage.kubectl('get', 'nodes,inplacepools,events', '-A', '--output=json');
+  const journal = await stage.on(node, 'journalctl', `--unit=${unit}`);
+  yield equals(
+    "neither an object nor the agent's journal has the command's output",
+    [objects.includes(output), journal.includes(output)],
+    [false, false],
+  );
+
+  const explanation = await plugin(stage, 'explain', node);
+  const wordsAfter = (program: string): readonly string[] =>
+    new RegExp(`^ +${program} (.*)`, 'm').exec(explanation)?.[1]?.split(' ') ?? [];
+
+  // This cluster has no registry, and its busybox has no link for each program.
+  const debug = wordsAfter('kubectl debug').flatMap((word) => {
+    if (word === '--image=busybox') return `--image=${idleImage}`;
+    return word === '--' ? ['--', 'busybox'] : word;
+  });
+  const outputs = [
+    await stage.on(node, 'env', ...wordsAfter('sudo')),
+    await stage.kubectl('debug', ...debug),
+  ];
+  yield {
+    title: 'the commands of explain show that output, on the host and through a pod',
+    problems: outputs.filter((text) => !text.includes(output)).map((text) => `it printed ${text}`),
+  };
+}
+
 /**
  * Ends with the first steps of "Uninstall" in docs/without-gardener/install.md. It deletes the only
  * pool by its name.
@@ -186,19 +218,14 @@ const badUpdate: Scene = async function* (stage) {
     title: 'the pool says why',
     problems: unless(/failedNodes: 1/.test(status) && /CanaryFailed/.test(status), status),
   };
+  yield* readOutput(stage, order[0]!, 'v2 is broken');
   await stage.kubectl('delete', 'inplacepool/bad');
   await sleep(15_000);
   const cordoned = (await stage.items('nodes'))
     .filter(({ spec }) => spec.unschedulable)
     .map(({ metadata }) => metadata.name);
   yield equals('deleting the pool leaves the failed node cordoned', cordoned, order);
-  await stage.cluster.asAdmin(
-    process.execPath,
-    inRepository('packages/cli/dist/bin.js'),
-    'release',
-    ...order,
-    '--failed',
-  );
+  await plugin(stage, 'release', ...order, '--failed');
   const ours = /inplace\.gardener|sapcloud|autoscaler|unschedulable/;
   const marked = async () =>
     (await stage.items('nodes')).filter(({ metadata, spec }) =>
