@@ -676,7 +676,7 @@ spec:
                   type: string
                   maxLength: 64
                 conditions:
-                  description: "`Complete`: every node is up to date and has passed all checks, or is set aside. `Blocked`: the rollout needs manual action. In a script, wait for `Complete`, and alert on `Blocked`. The others follow kstatus, for Helm 4's `--wait` and Flux's health checks."
+                  description: "`Complete`: every node is up to date and has passed all checks. Nodes that are set aside do not count, but the reason is then `NodesSetAside`, and the message names them. `Blocked`: the rollout needs manual action. In a script, wait for `Complete`, and alert on `Blocked`. The others follow kstatus, for Helm 4's `--wait` and Flux's health checks."
                   type: array
                   items:
                     description: A condition of an InPlacePool.

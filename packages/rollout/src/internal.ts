@@ -7,6 +7,7 @@ export {
   drainPolicyForMachine,
   isDrainedByGardener,
 } from './drivers/machines/who-acts.js';
+export { listUnfinishedNodes } from './core/status/status.js';
 export { nodesRecordAnnotation, updatingAnnotation } from './drivers/nodes/lease-annotations.js';
 export { mergeConductorReport } from './public/merge-reports.js';
 

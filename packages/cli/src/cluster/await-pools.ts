@@ -5,6 +5,7 @@ import { listed } from '@gardener-inplace/api/internal';
 import { isKubeError, type KubeError, retryFor, systemClock } from '@gardener-inplace/kube-runtime';
 import { sleep } from '@gardener-inplace/kube-runtime/internal';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
+import { listUnfinishedNodes } from '@gardener-inplace/rollout/internal';
 import type { Call, Name } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { summarizeState, waitLines } from '../output/pool-lines.js';
@@ -31,11 +32,12 @@ interface WaitResult {
   readonly loaded: LoadedPools;
   /** Undefined if the pools are complete. */
   readonly problem: Problem | undefined;
+  /** The nodes that complete pools have not updated, because they are set aside. */
+  readonly leftOut?: readonly string[];
 }
 
-interface Ended {
+interface Ended extends Omit<WaitResult, 'loaded'> {
   readonly kind: 'ended';
-  readonly problem: Problem | undefined;
 }
 
 interface Waiting {
@@ -72,7 +74,7 @@ export function awaitPools(
         if (loaded === undefined || !isOutage(call, error)) throw error;
         state = waitForServer(call, error);
       }
-      if (state.kind === 'ended') return { loaded, problem: state.problem };
+      if (state.kind === 'ended') return { ...state, loaded };
 
       const { waitingFor } = state;
       if (waitingFor !== lastWaitingFor) writeLine(call.stderr, `waiting for ${waitingFor}`);
@@ -121,7 +123,10 @@ function judgePools(
   }
 
   const doubt = findDoubt(call, loaded, pools);
-  return { kind: 'ended', problem: doubt === undefined ? undefined : stateUnknown(doubt) };
+  if (doubt !== undefined) return { kind: 'ended', problem: stateUnknown(doubt) };
+
+  const leftOut = pools.flatMap(({ report }) => listUnfinishedNodes(report.poolStatus));
+  return { kind: 'ended', problem: undefined, leftOut: [...new Set(leftOut)] };
 }
 
 /** A stale report does not count, because the change that it lacks may be the remedy. */

@@ -6,7 +6,11 @@ import { noteKeyPrefix, updatesLeaseOf } from '@gardener-inplace/controller/inte
 import { type KubeClient, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { leadersOf, type LeaseFacts } from '@gardener-inplace/rollout/machines';
-import { createForeignNodeCheck, leaderLeases, type OpenCall } from '@gardener-inplace/rollout/internal';
+import {
+  createForeignNodeCheck,
+  leaderLeases,
+  type OpenCall,
+} from '@gardener-inplace/rollout/internal';
 import type { ClusterObjects, LapsedLease } from '../pools/cluster-objects.js';
 import type { LeasedSource } from '../pools/kinds/leased.js';
 import type { Cluster } from './cluster.js';

@@ -29,6 +29,7 @@ export const followCommands: CommandGroup = {
         'kubectl inplace status gpu -o wide -n shoot--dev--demo',
         'kubectl inplace status workers --wait --timeout 4h',
       ].join('\n'),
+      exitCodes: { 3: 'only nodes that are set aside are left (with --wait)' },
       load: () => import('../commands/status.js'),
     },
     {

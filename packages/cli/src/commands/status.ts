@@ -1,5 +1,6 @@
 // `kubectl inplace status` shows the progress of pools and nodes: once, on every change with
 // `--watch`, or at the end of the rollout with `--wait`.
+import { listed } from '@gardener-inplace/api/internal';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
@@ -33,13 +34,16 @@ const noPoolsMessage = 'No in-place pools found.';
 /** Moves the cursor to the top left corner, and erases everything after it. */
 const clearScreen = '\u001B[H\u001B[J';
 
-export async function execute(call: Call): Promise<void> {
+/** `roll` has the same code for that. */
+const onlySetAsideNodesLeftExitCode = 3;
+
+export async function execute(call: Call): Promise<number | void> {
   const format = requireOutputFormat(call);
   const policy = await readPolicy(call);
   checkFlags(call);
   if (call.flags.watch) return watch(call, policy);
 
-  const { loaded, problem } = await loadOrAwaitPools(call, policy);
+  const { loaded, problem, leftOut = [] } = await loadOrAwaitPools(call, policy);
   const answer = buildStatusAnswer(call, loaded, policy, await contextName(call));
 
   printVisibilityNotes(call, loaded);
@@ -51,6 +55,10 @@ export async function execute(call: Call): Promise<void> {
   }
   print(call, answer);
   if (problem !== undefined) throw problem;
+  if (leftOut.length === 0) return 0;
+
+  writeLine(call.stderr, `Only nodes that are set aside are left: ${listed(leftOut)}.`);
+  return onlySetAsideNodesLeftExitCode;
 }
 
 /** An empty list is a server's whole answer, as for `kubectl get`. Files may be incomplete. */
@@ -81,6 +89,8 @@ interface LoadResult {
   readonly loaded: LoadedPools;
   /** Why `--wait` has ended without success. The status is printed all the same. */
   readonly problem?: Problem | undefined;
+  /** The nodes that are set aside and not updated, if `--wait` has ended without them. */
+  readonly leftOut?: readonly string[] | undefined;
 }
 
 async function loadOrAwaitPools(call: Call, policy: PoolPolicy): Promise<LoadResult> {

@@ -58,6 +58,20 @@ it.each<[string, readonly (InPlacePool | Node)[], string | undefined]>([
   expect((await landscape.inplace('status')).code).toBe(0);
 });
 
+it.each<[string, string, readonly (InPlacePool | Node)[], number]>([
+  ['outdated', 'workers', [workers, plainNode('a', workers, 'outdated')], 3],
+  ['failed', 'workers', [workers, failedNode('a', workers)], 3],
+  ['up to date', 'workers', [workers, plainNode('a', workers, 'up-to-date')], 0],
+  ['a candidate', 'gpu', [gpu('a', candidate)], 3],
+])('a node that is set aside and %s in pool %s', async (_, pool, objects, exitCode) => {
+  landscape = await startPlainCluster(objects);
+  expect((await landscape.inplace('set-aside', 'a', '--because', 'repair')).code).toBe(0);
+
+  const { code, stderr } = await landscape.inplace('status', pool, '--wait', '--timeout', '1ms');
+  const isNamed = stderr.includes('Only nodes that are set aside are left: a.');
+  expect([code, isNamed]).toEqual([exitCode, exitCode === 3]);
+});
+
 it('waits for a pool with machines', async () => {
   landscape = await startPlainCluster([], [poolFixture('gpu', 'Auto', 1)]);
   const outcome = await landscape.inplace('status', '--wait', 'gpu', '--timeout=1ms', '-o', 'json');

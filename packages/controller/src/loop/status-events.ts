@@ -1,7 +1,9 @@
 // Decides which Events follow from the difference between a pool's status and the one that was
 // reported last.
+import { listed } from '@gardener-inplace/api/internal';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { PoolStatus } from '@gardener-inplace/rollout';
+import { listUnfinishedNodes } from '@gardener-inplace/rollout/internal';
 import type { PoolView, Step } from './driver.js';
 import { observedEvents } from './event-kinds.js';
 import type { ObservedEvent } from './event-writer.js';
@@ -40,10 +42,16 @@ export function listStatusEvents(change: StatusChange): readonly ObservedEvent[]
     events.push(buildStopEvent(regarding, status.needsPerson));
   }
   if (before.isRunning && !after.isRunning) {
-    const note = status.blocker?.detail ?? `no node of pool ${pool} is waiting for an update`;
+    const note = status.blocker?.detail ?? describeCompletion(pool, status);
     events.push({ kind: observedEvents.rolloutCompleted, regarding, note });
   }
   return events;
+}
+
+function describeCompletion(pool: string, status: PoolStatus): string {
+  const leftOut = listUnfinishedNodes(status);
+  if (leftOut.length === 0) return `no node of pool ${pool} is waiting for an update`;
+  return `in pool ${pool}, only nodes that are set aside are left: ${listed(leftOut)}`;
 }
 
 function listNodeEvents({ view, before, nodeReference }: StatusChange): readonly ObservedEvent[] {

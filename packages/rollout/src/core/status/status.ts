@@ -20,9 +20,9 @@ import { classifyWait, isAboutNodes, type PoolWait, type StatusInput } from './w
 /** The state of a pool. It has the same meaning for every kind of pool. */
 export interface PoolStatus {
   /**
-   * `done`: every node is updated and has passed all checks. `rolling`: nodes are being updated.
-   * `waiting`: nothing runs, but that may change by itself. `held`: only a pause, holds or a
-   * user's selection are left. `stopped`: it needs manual action, and nothing moves.
+   * `done`: every node is updated and has passed all checks, or is set aside. `rolling`: nodes are
+   * being updated. `waiting`: nothing runs, but that may change by itself. `held`: only a pause,
+   * holds or a user's selection are left. `stopped`: it needs manual action, and nothing moves.
    */
   readonly state: 'done' | 'rolling' | 'waiting' | 'held' | 'stopped';
   /** Why no further node starts, or why the pool is not done although none is left to start. */
@@ -265,6 +265,11 @@ function decidePoolState(
   if (needsPerson !== undefined) return 'stopped';
 
   return wait?.is === 'planned' && wait.isUpToUsers ? 'held' : 'waiting';
+}
+
+/** Names the nodes that are not done. In a pool that is done, they are set aside. */
+export function listUnfinishedNodes({ nodes }: PoolStatus): readonly string[] {
+  return nodes.filter(({ state }) => state !== 'done').map(({ name }) => name);
 }
 
 /** Names the node in a blocker's text unless it is named already. Most reasons of a node do not. */

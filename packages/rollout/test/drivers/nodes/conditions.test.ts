@@ -168,3 +168,18 @@ it('a manual pool keeps the nodes that it follows under progressByHand', () => {
   expect(record).toMatchObject({ progressByHand: { tracked: [{ name: 'a' }] } });
   expect(record).not.toHaveProperty('progress');
 });
+
+it.each([
+  ['outdated', 'NodesSetAside', 'only nodes that are set aside are left: b'],
+  ['up-to-date', 'UpToDate', 'every node is up to date'],
+] as const)('a complete pool whose node is set aside and %s says %s', (state, reason, message) => {
+  const cluster = new Cluster('ab').report('a', 'up-to-date').report('b', state);
+  const pool = cluster.pools.get('metal')!;
+  const entries = { b: { as: 'repair', at: cluster.now() } };
+  const annotations = { 'inplace.gardener.cloud/set-aside': JSON.stringify(entries) };
+  cluster.pools.set('metal', { ...pool, metadata: { ...pool.metadata, annotations } });
+
+  const complete = findCondition(cluster.settle().pools.get('metal'), 'Complete');
+  expect(complete).toMatchObject({ status: 'True', reason, message });
+  expect(standard(cluster)).toBe('Ready');
+});

@@ -1,9 +1,13 @@
 // The conditions of an InPlacePool. Ready, Reconciling and Stalled follow kstatus
 // (kubernetes-sigs/cli-utils), which Helm and Flux use.
 import type { InPlacePool, InPlacePoolCondition } from '@gardener-inplace/api';
-import { type PoolStatus, withNodeInText } from '../../../core/status/status.js';
+import {
+  listUnfinishedNodes,
+  type PoolStatus,
+  withNodeInText,
+} from '../../../core/status/status.js';
 import { type Blocker, formatCauseAndHelp } from '../../../objects/blocker.js';
-import { findCondition } from '../../../objects/helpers.js';
+import { findCondition, listed } from '../../../objects/helpers.js';
 import { timestamp } from '../../../objects/time.js';
 
 type Wording = Pick<InPlacePoolCondition, 'reason' | 'message'>;
@@ -32,7 +36,7 @@ export function buildPoolConditions(
   const isReady = hasCompleted && !isBlocked;
 
   const activity = describeActivity(status);
-  const progress = isComplete ? upToDate : activity;
+  const progress = isComplete ? describeCompletion(status) : activity;
   const alert = isBlocked ? activity : notBlocked;
   const readiness = isReady && !isComplete ? rolledOut : progress;
 
@@ -43,6 +47,15 @@ export function buildPoolConditions(
     { type: 'Reconciling', isTrue: !hasCompleted && !isBlocked, wording: readiness },
     { type: 'Stalled', isTrue: isBlocked, wording: alert },
   ].map((row) => buildCondition(pool, row, now));
+}
+
+/** A complete pool has no unfinished nodes other than those that are set aside. */
+function describeCompletion(status: PoolStatus): Wording {
+  const leftOut = listUnfinishedNodes(status);
+  if (leftOut.length === 0) return upToDate;
+
+  const names = listed(leftOut, maxNamesInMessage);
+  return { reason: 'NodesSetAside', message: `only nodes that are set aside are left: ${names}` };
 }
 
 /** Describes what a pool that is not complete does or waits for. */
@@ -59,6 +72,7 @@ function describeActivity({ blocker, needsPerson }: PoolStatus): Wording {
 const briefSteps: ReadonlySet<string> = new Set(['QUEUED', 'READY', 'MOVE']);
 
 const longestMessage = 2000;
+const maxNamesInMessage = 20;
 
 function describeWait(blocker: Blocker, code: string): Wording {
   const reason = briefSteps.has(code) ? updating.reason : toUpperCamelCase(code);

@@ -5,11 +5,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { NodeState } from '@gardener-inplace/node-state';
 import { poolView } from '@gardener-inplace/node-state/agent';
-import {
-  decodeNode,
-  poolAnnotation,
-  poolNamedIn,
-} from '@gardener-inplace/node-state/internal';
+import { decodeNode, poolAnnotation, poolNamedIn } from '@gardener-inplace/node-state/internal';
 import { unpackUnhealthyNodes, wasUnhealthy } from '../../../core/record/unhealthy.js';
 import { nameOf, own } from '../../../objects/helpers.js';
 import { decodeAsIdle } from '../other-rollouts.js';

@@ -30,14 +30,17 @@ export function summarizeInPlacePool(poolRollout: PoolRollout): Summary {
   const { pool, earlierPool, round } = context;
   const departed = listAwaitedDepartures(poolRollout);
 
-  return summarizePool({ ...poolRollout, departed }, {
-    whyNotUpdated: (member) => whyNotUpdated(context, member),
-    leftAlone: [...context.leftAlone],
-    whenEmpty: emptyPool,
-    alert: context.invalid,
-    isPlanned: earlierPool?.isPlanned === true && round.silenceBlocker === undefined,
-    isEdited: pool.status?.observedGeneration !== generationOf(pool),
-  });
+  return summarizePool(
+    { ...poolRollout, departed },
+    {
+      whyNotUpdated: (member) => whyNotUpdated(context, member),
+      leftAlone: [...context.leftAlone],
+      whenEmpty: emptyPool,
+      alert: context.invalid,
+      isPlanned: earlierPool?.isPlanned === true && round.silenceBlocker === undefined,
+      isEdited: pool.status?.observedGeneration !== generationOf(pool),
+    },
+  );
 }
 
 /**
