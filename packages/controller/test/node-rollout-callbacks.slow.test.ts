@@ -32,12 +32,14 @@ async function start(target: NodeRolloutOptions['target']): Promise<void> {
     labels: { pool: 'pool' },
     lease: { namespace: 'kube-system', name: 'firmware' },
     target,
-    update: (node) => void updated.push(nameOf(node)),
+    update: (node) => updated.push(nameOf(node)),
     onWarning: (text) => pool.warnings.push(text),
     isFinal: (plan) => plan.isComplete,
   };
   running = runNodeRollout(options, stopping.signal);
-  void running.catch(() => undefined).then(() => (isOver = true));
+  void Promise.allSettled([running]).then(() => {
+    isOver = true;
+  });
   while (pool.cluster.watches.count < 5 && !isOver) await setTimeout(5);
 }
 
@@ -46,17 +48,20 @@ const cordoned = (): readonly string[] =>
     .filter(({ spec }) => spec?.unschedulable === true)
     .map(nameOf);
 
-it.each([1, 3])('waits for a valid target after update %i, with no node cordoned', async (count) => {
-  let isMended = false;
-  await start(() => (updated.length < count || isMended ? 'v2' : 'v2\n'));
-  await pool.wait(3);
-  expect([updated.length, cordoned(), isOver]).toEqual([count, [], false]);
-  expect(pool.warnings).toEqual([expect.stringContaining('"target" has returned an invalid')]);
+it.each([1, 3])(
+  'waits for a valid target after update %i, with no node cordoned',
+  async (count) => {
+    let isMended = false;
+    await start(() => (updated.length < count || isMended ? 'v2' : 'v2\n'));
+    await pool.wait(3);
+    expect([updated.length, cordoned(), isOver]).toEqual([count, [], false]);
+    expect(pool.warnings).toEqual([expect.stringContaining('"target" has returned an invalid')]);
 
-  isMended = true;
-  await pool.until(() => isOver);
-  expect([updated, await running]).toMatchObject([['a', 'b', 'c'], { isComplete: true }]);
-});
+    isMended = true;
+    await pool.until(() => isOver);
+    expect([updated, await running]).toMatchObject([['a', 'b', 'c'], { isComplete: true }]);
+  },
+);
 
 it('refuses an invalid first target under its own name', async () => {
   await start(() => 'v2\n');

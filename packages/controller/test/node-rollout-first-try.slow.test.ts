@@ -9,7 +9,7 @@ import { startTestCluster, type TestCluster } from '@gardener-inplace/test-clust
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { type NodeRolloutOptions, runNodeRollout } from '../src/index.js';
 import { describeErrorForLog } from '../src/node-pools/error-text.js';
-import { createStderrWarner } from '../src/node-pools/warnings.js';
+import { withoutRepeats } from '../src/node-pools/warnings.js';
 
 let cluster: TestCluster;
 let client: Awaited<ReturnType<typeof createKubeClient>>;
@@ -134,7 +134,7 @@ describe('warnings', () => {
 
   it('the same one is printed again only after five minutes', () => {
     let now = 0;
-    const warn = createStderrWarner('metal', { monotonic: () => now });
+    const warn = withoutRepeats((text) => printed.push(text), { monotonic: () => now });
     for (now of [0, 299_000, 300_000]) warn(`again`);
     expect(printed).toHaveLength(2);
   });

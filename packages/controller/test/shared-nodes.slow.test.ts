@@ -42,7 +42,10 @@ async function startJob(name: string, target: string, more: Partial<NodeRolloutO
     warnings: [] as string[],
     state: '',
     isOver: false,
-    stop: (): Promise<unknown> => (stopping.abort(), running),
+    stop: (): Promise<unknown> => {
+      stopping.abort();
+      return running;
+    },
   };
   const watches = pool.cluster.watches.count;
   const running: Promise<unknown> = runNodeRollout(
@@ -57,12 +60,16 @@ async function startJob(name: string, target: string, more: Partial<NodeRolloutO
         await sleep(pool.clock, 10_000, signal);
       },
       onWarning: (text) => job.warnings.push(text),
-      onApplied: (plan) => (job.state = plan.poolStatus.state),
+      onApplied: (plan) => {
+        job.state = plan.poolStatus.state;
+      },
       isFinal: (plan) => plan.isComplete,
       ...more,
     },
     stopping.signal,
-  ).then(() => (job.isOver = true));
+  ).then(() => {
+    job.isOver = true;
+  });
   stops.push(job.stop);
   while (pool.cluster.watches.count < watches + 5 && !job.isOver) await setTimeout(5);
   return job;
@@ -187,10 +194,14 @@ describe('a program beside an InPlacePool', () => {
     await startCluster();
     await pool.start();
     const pause = (paused: boolean, name: string) =>
-      pool.client.patch(resources.leases, { namespace: 'kube-system', name }, {
-        type: 'merge',
-        body: { metadata: { annotations: { [marks.paused]: String(paused) } } },
-      });
+      pool.client.patch(
+        resources.leases,
+        { namespace: 'kube-system', name },
+        {
+          type: 'merge',
+          body: { metadata: { annotations: { [marks.paused]: String(paused) } } },
+        },
+      );
     await pool.until(isPoolComplete);
     const job = await startJob('firmware', 'v2');
     await pool.until(() => job.updated.length === 1);
@@ -200,8 +211,8 @@ describe('a program beside an InPlacePool', () => {
     pool.updated.length = 0;
     for (const name of all) await pool.annotate(name, { 'example.com/kernel': 'new' });
     await pool.wait(2);
-    const [{ status }] = pool.cluster.store.list(resources.inPlacePools) as [{ status?: object }];
-    expect(JSON.stringify(status)).toContain('the rollout kube-system/firmware came first');
+    const stored = pool.cluster.store.list(resources.inPlacePools);
+    expect(JSON.stringify(stored)).toContain('the rollout kube-system/firmware came first');
     expect(pool.updated).toEqual([]);
 
     await pause(false, 'firmware');

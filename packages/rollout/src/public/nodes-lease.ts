@@ -6,7 +6,11 @@ import { type Input, marks, type Node, type ObjectMeta, type Result } from '@gar
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { decodeNode, readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import { isTarget } from '../drivers/nodes/input.js';
-import { createForeignNodeCheck, isGardenerNode, rolloutIdOf } from '../drivers/nodes/labelled-pool.js';
+import {
+  createForeignNodeCheck,
+  isGardenerNode,
+  rolloutIdOf,
+} from '../drivers/nodes/labelled-pool.js';
 import { nodesRecordAnnotation, targetAnnotation } from '../drivers/nodes/lease-annotations.js';
 import { reachedTargetOf } from '../drivers/nodes/reached-targets.js';
 import type { NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
@@ -119,7 +123,9 @@ function askIsUpdated(pool: PoolToDescribe): Pick<PoolDescription, 'asked' | 'ou
  * Returns a function that says whether a node looks updated by its marks alone. A program makes
  * every outdated node a candidate, unless it waits for another rollout.
  */
-function judgeByMarks(pool: Pick<PoolToDescribe, 'id' | 'target' | 'record'>): (node: Node) => boolean {
+function judgeByMarks(
+  pool: Pick<PoolToDescribe, 'id' | 'target' | 'record'>,
+): (node: Node) => boolean {
   const { id, target, record } = pool;
   const isForeign = createForeignNodeCheck({ id, record });
   return (node) => {
@@ -185,7 +191,11 @@ export function readNodesLease(
     description.asked === hashNodeNames(nodes) && description.target === target;
   const checked = { description, policy, target, hasCurrentResults };
 
-  const stored = { id: rolloutIdOf({ namespace, name }), target, record: annotations[nodesRecordAnnotation] };
+  const stored = {
+    id: rolloutIdOf({ namespace, name }),
+    target,
+    record: annotations[nodesRecordAnnotation],
+  };
   const pool = {
     ...stored,
     labels,
@@ -204,14 +214,16 @@ const isMember = (node: Node, labels: LeasedPool['labels']): boolean =>
   Object.entries(labels).every(([key, value]) => node.metadata?.labels?.[key] === value);
 
 /** Builds options whose gate and `isUpdated` repeat the results of the program's last plan. */
-function replayOptions(checked: CheckedDescription, looksUpdated: (node: Node) => boolean): NodesOptions {
+function replayOptions(
+  checked: CheckedDescription,
+  looksUpdated: (node: Node) => boolean,
+): NodesOptions {
   const { description, hasCurrentResults } = checked;
   const { isManual, outdated = [], refusals = [] } = description;
   const refusalsByNode = new Map(
     refusals.flatMap(({ nodes, ...refusal }) => nodes.map((name) => [name, refusal] as const)),
   );
-  const isUpdated = (node: Node): boolean =>
-    looksUpdated(node) && !outdated.includes(nameOf(node));
+  const isUpdated = (node: Node): boolean => looksUpdated(node) && !outdated.includes(nameOf(node));
 
   return {
     gates: [(node) => refusalsByNode.get(nameOf(node))],

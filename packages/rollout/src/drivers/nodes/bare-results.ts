@@ -32,7 +32,11 @@ const unansweredAnnotation = 'inplace.gardener.cloud/unanswered-targets';
  *
  * @param id that of the snapshot, under which the rollout notes what its nodes have reached
  */
-export function planBareResult(rollout: UpdateContext, member: RolloutNode, id?: string): Decision | undefined {
+export function planBareResult(
+  rollout: UpdateContext,
+  member: RolloutNode,
+  id?: string,
+): Decision | undefined {
   const { claim, failureMessage } = member.marks;
   if (claim === undefined) return undefined;
 

@@ -134,7 +134,8 @@ function findSlots(sources: RolloutSources): RolloutPool['slots'] {
   const holders = [...members.filter(({ phase }) => holdsSlot(phase)), ...departed];
 
   const slots = new Map(collectSlots(record, (name) => nodesByName.get(name), holders));
-  for (const name of [...foreignNodes.keys(), ...(overlay?.claimedElsewhere ?? [])]) slots.delete(name);
+  for (const name of overlay?.claimedElsewhere ?? []) slots.delete(name);
+  for (const name of foreignNodes.keys()) slots.delete(name);
   return slots;
 }
 
@@ -171,7 +172,11 @@ function listNodesMissingFromCluster({ otherNodes }: NodesSnapshot): ClusterFact
 }
 
 /** Names the nodes that are unavailable for another pool's update that has not failed. */
-function findUnavailableElsewhere({ otherNodes, others, overlay }: RolloutSources): readonly string[] {
+function findUnavailableElsewhere({
+  otherNodes,
+  others,
+  overlay,
+}: RolloutSources): readonly string[] {
   const nodes = [...otherNodes, ...others.busyNodes.map(({ node }) => node)];
   const updating = nodes.filter((node) => {
     const { phase } = readPoolNode(node);
@@ -210,7 +215,7 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
 }
 
 function listGates({ options, others, now }: RolloutSources): UpdateDriver['gates'] {
-  const { gates = [] } = options;
+  const gates = options.gates ?? [];
   if (others.foreignNodes.size === 0) return gates;
   return [(node) => findTurnBlocker(others, node, now), ...gates];
 }

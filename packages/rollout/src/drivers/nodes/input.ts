@@ -93,7 +93,8 @@ export function isTarget(value: unknown): value is string {
   return typeof value === 'string' && /^[!-~]{1,200}$/.test(value);
 }
 
-const isId = (value: unknown): boolean => typeof value === 'string' && /^[\w./-]{1,320}$/.test(value);
+const isId = (value: unknown): boolean =>
+  typeof value === 'string' && /^[\w./-]{1,320}$/.test(value);
 
 function* listMistakes(snapshot: NodesSnapshot): Generator<string> {
   const { nodes, pods, budgets, otherNodes = [] } = snapshot;

@@ -1,6 +1,7 @@
 // Lets a rollout of `planNodes` share its nodes with another, or with an InPlacePool. They cannot
-// read each other's records, so they take turns as whole rollouts, and go by the nodes' marks alone.
-// InPlacePools can read each other, and take turns node by node: see `in-place-pool/sharing/`.
+// read each other's records, so they take turns as whole rollouts, and go by the nodes' marks
+// alone. InPlacePools can read each other, and take turns node by node: see
+// `in-place-pool/sharing/`.
 //
 // A rollout writes its id on each node that it makes a candidate, and so owns that node's marks. It
 // claims a node only in a later plan, and only if that plan sees no other rollout at work on one of
@@ -151,7 +152,10 @@ export function planYielding(
   return decideEach(nodes, (member) => {
     if (member.phase !== 'Candidate' || slots.has(member.name)) return undefined;
 
-    const release = planTransition(rollout, member, { kind: 'release', event: 'template-reverted' });
+    const release = planTransition(rollout, member, {
+      kind: 'release',
+      event: 'template-reverted',
+    });
     return release && { ...release, why: 'another rollout goes first' };
   });
 }

@@ -166,10 +166,7 @@ function buildNextRecord(
   };
 }
 
-function planNodeDecisions(
-  nodesRollout: NodesRollout,
-  selection: Selection,
-): readonly Decision[] {
+function planNodeDecisions(nodesRollout: NodesRollout, selection: Selection): readonly Decision[] {
   const { rollout, id, others, departed, takesBareSuccess } = nodesRollout;
   const judgedByLabel = takesBareSuccess ? rollout.nodes : [];
 
@@ -199,7 +196,10 @@ function planNodeDecisions(
  * Notes on a node which target it has reached. `planReleases` waits for this note, which outlasts
  * the claim, and tells later plans that the node is updated.
  */
-function noteReachedTarget({ rollout, id }: NodesRollout, member: RolloutNode): Decision | undefined {
+function noteReachedTarget(
+  { rollout, id }: NodesRollout,
+  member: RolloutNode,
+): Decision | undefined {
   if (member.isBeingDeleted) return undefined;
 
   const target = findReachedTarget(rollout, member);

@@ -3,7 +3,12 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { NodeState } from '@gardener-inplace/node-state';
-import { decodeNode, isAgentUpdatingHost, poolNamedIn, readMarks } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  isAgentUpdatingHost,
+  poolNamedIn,
+  readMarks,
+} from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { isHalfUpdated } from '../../node/history.js';
 import { lazy, nameOf, own } from '../../objects/helpers.js';
@@ -93,7 +98,9 @@ export function observeSnapshot(snapshot: NodesSnapshot, reader?: NodeReader): O
 /** InPlacePools share their marks with each other: see `in-place-pool/foreign-nodes.ts`. */
 const isPoolId = (id: string): boolean => poolNamedIn(id) !== undefined;
 
-/** Whether the node has the marks of a rollout of `planNodes`, which an InPlacePool leaves alone. */
+/**
+ * Whether the node has the marks of a rollout of `planNodes`, which an InPlacePool leaves alone.
+ */
 export const hasMarksOfProgram = (node: Node): boolean =>
   readForeignNode(node, isPoolId) !== undefined;
 

@@ -62,10 +62,7 @@ const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', {
 });
 
 /** Selects the next nodes, and describes the pool. Only an InPlacePool passes `remarks`. */
-export function summarizePool(
-  pool: SummarizedPool,
-  remarks?: Remarks,
-): Summary {
+export function summarizePool(pool: SummarizedPool, remarks?: Remarks): Summary {
   const { rollout, departed } = pool;
   const selection = selectNodes(rollout, { mayGrant: rollout.driver.unreadable === undefined });
   const starts = rollout.starts();
@@ -125,7 +122,10 @@ function describeMembers(
 }
 
 /** Says why an outdated node is not even a candidate, if another rollout is the reason. */
-function whyNotItsTurn({ rollout, others }: SummarizedPool, member: RolloutNode): Blocker | undefined {
+function whyNotItsTurn(
+  { rollout, others }: SummarizedPool,
+  member: RolloutNode,
+): Blocker | undefined {
   if (member.isUpdated || member.phase !== 'Idle') return undefined;
   return findTurnBlocker(others, member.node, rollout.now);
 }
