@@ -39,6 +39,7 @@ const leavesNoState: Readonly<Record<string, string>> = {
     'how long a socket tries one address, which can not be read',
   'packages/kube-runtime/test/client/exec-plugin.test.ts':
     'a signal that would end the test itself',
+  'packages/kube-runtime/test/client/plain-http.slow.test.ts': 'the resolver of the system',
   'packages/kube-runtime/test/client/watch.slow.test.ts':
     'the keep-alive of a socket, which can not be read',
   'packages/node-update/test/pools/reports.test.ts': 'the random part of a pause',

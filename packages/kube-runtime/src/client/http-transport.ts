@@ -3,10 +3,11 @@ import https from 'node:https';
 import { untilAborted } from '../clock/on-abort.js';
 import type { Access, Credentials, TlsFacts } from './access/access.js';
 import { createPemCheck } from './access/check-pem.js';
+import { refuseExposedCredentials } from './access/credential-policy.js';
 import { decompressed, type WireAnswer } from './answer.js';
 import { keepAliveProbeMilliseconds } from './connection-options.js';
 import { agentFor } from './proxy/agent.js';
-import { type Environment, hostOf, portOf, proxyFor } from './proxy/choose-proxy.js';
+import { type Environment, hostOf, portOf, type Proxy, proxyFor } from './proxy/choose-proxy.js';
 import { RequestQueue } from './request-queue.js';
 import { isConnectionLost, type Transport, type WireRequest } from './transport.js';
 
@@ -26,6 +27,7 @@ const agentOptions = {
 export class HttpTransport implements Transport {
   readonly host: string;
   readonly proxy: string | undefined;
+  private readonly chosenProxy: Proxy | undefined;
   private readonly agents: { readonly calls: http.Agent; readonly watches: http.Agent };
   private readonly queue: RequestQueue;
   private readonly checkPem: (tls: TlsFacts) => void;
@@ -39,6 +41,7 @@ export class HttpTransport implements Transport {
     const proxy = proxyFor(server, options.env, access.proxyUrl);
     this.host = server.host;
     this.proxy = proxy?.address.host;
+    this.chosenProxy = proxy;
     this.agents = {
       calls: agentFor(server, proxy, agentOptions),
       watches: agentFor(server, proxy, agentOptions),
@@ -124,6 +127,7 @@ export class HttpTransport implements Transport {
   private createRequest(wire: WireRequest, credentials: Credentials): http.ClientRequest {
     const { server, disableCompression } = this.access;
     const isSecure = server.protocol === 'https:';
+    refuseExposedCredentials(this.access, this.chosenProxy, credentials);
     if (isSecure) this.checkPem(credentials.tls);
     const pathPrefix = server.pathname.replace(/\/+$/, '');
     return (isSecure ? https : http).request({

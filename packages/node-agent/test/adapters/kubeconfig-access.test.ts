@@ -32,6 +32,13 @@ describe('a kubeconfig that is tried', () => {
     ).toBe(refusal);
   });
 
+  it('and would send its token to another host over plain HTTP is refused', async () => {
+    const remote = { server: 'http://api.test', 'proxy-url': cluster.url };
+    expect(await access.refusalOf(kubeconfigOf({ token: 'a' }, remote), signal)).toMatch(
+      /^plain http to api\.test .* would send credentials unencrypted; use https/,
+    );
+  });
+
   it.each([
     ['is none', 'secret words', 'the kubeconfig is not a YAML or JSON object'],
     [

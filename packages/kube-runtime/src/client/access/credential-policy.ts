@@ -1,43 +1,31 @@
 // Decides where the requests of a kubeconfig's context go, and which credentials they carry.
 import { unescape } from 'node:querystring';
 import { unusableConfig } from '../error.js';
+import { isLoopback, isLoopbackAddress } from '../loopback.js';
+import type { Proxy } from '../proxy/choose-proxy.js';
+import type { Access, Credentials } from './access.js';
 import type { KubeconfigTarget, KubeconfigUser } from './kubeconfig.js';
-import { isLoopback, quotedAddress } from './server.js';
-
-interface Endpoint {
-  /** `accessToServer` refuses it if it is malformed. */
-  readonly url: string;
-  readonly sendsCredentials: boolean;
-}
+import { quotedAddress } from './server.js';
 
 const startsWithScheme = /^[a-z][a-z0-9+.-]*:\/\//i;
 const containsPath = /\/./;
-/** `as`, `as-uid`, `as-groups` and `as-user-extra`. */
-const impersonationField = /^as(-|$)/;
 
 /**
- * The server's URL, and whether it gets the user's credentials. Over plain HTTP, as to a
- * `kubectl proxy`, kubectl sends none (clientcmd/client_config.go). We do send them to loopback,
- * and to any host with `insecure-skip-tls-verify`.
- *
- * A bare `host:port` gets HTTPS if the kubeconfig names a certificate, or if it skips verification
- * for a host other than loopback. Otherwise it gets plain HTTP.
+ * The server's URL, which `accessToServer` refuses if it is malformed. A bare `host:port` gets
+ * HTTPS if the kubeconfig names a certificate, or if it skips verification for a host other than
+ * loopback. Otherwise it gets plain HTTP.
  */
-export function chooseEndpoint(target: KubeconfigTarget): Endpoint {
+export function chooseServerUrl(target: KubeconfigTarget): string {
   const { server = '', 'insecure-skip-tls-verify': skipsVerification = false } = target.cluster;
-  let url = server;
-  if (server !== '' && !startsWithScheme.test(server)) {
-    if (containsPath.test(server)) {
-      throw unusableConfig(
-        `the server address ${quotedAddress(server)} is neither a URL nor host:port`,
-      );
-    }
-    const usesTls =
-      namesCertificate(target) || (skipsVerification && !isLoopbackUrl(`http://${server}`));
-    url = `${usesTls ? 'https' : 'http'}://${server}`;
+  if (server === '' || startsWithScheme.test(server)) return server;
+  if (containsPath.test(server)) {
+    throw unusableConfig(
+      `the server address ${quotedAddress(server)} is neither a URL nor host:port`,
+    );
   }
-  const isPlainHttp = url.toLowerCase().startsWith('http:');
-  return { url, sendsCredentials: !isPlainHttp || isLoopbackUrl(url) || skipsVerification };
+  const usesTls =
+    namesCertificate(target) || (skipsVerification && !isLoopbackUrl(`http://${server}`));
+  return `${usesTls ? 'https' : 'http'}://${server}`;
 }
 
 const isLoopbackUrl = (url: string): boolean =>
@@ -47,14 +35,34 @@ const namesCertificate = ({ cluster, user }: KubeconfigTarget): boolean =>
   Boolean(cluster['certificate-authority'] ?? cluster['certificate-authority-data']) ||
   Boolean(user['client-certificate'] ?? user['client-certificate-data']);
 
-/** The user with only the fields that take effect at this endpoint. */
-export const effectiveUser = (user: KubeconfigUser, endpoint: Endpoint): KubeconfigUser =>
-  endpoint.sendsCredentials
-    ? withoutUnusedPlugin(withLoginFromUrl(endpoint.url, user))
-    : onlyImpersonation(user);
+/**
+ * Throws if a request would carry credentials off this machine unencrypted. It judges the headers
+ * of each request, so it holds for every source of credentials, and for those that appear later.
+ */
+export function refuseExposedCredentials(
+  { server, kubeconfig }: Pick<Access, 'server' | 'kubeconfig'>,
+  proxy: Proxy | undefined,
+  { headers }: Credentials,
+): void {
+  if (server.protocol === 'https:' || staysOnLoopback(server, proxy)) return;
+  if (Object.keys(headers).every((name) => name.startsWith('Impersonate-'))) return;
 
-const onlyImpersonation = (user: KubeconfigUser): KubeconfigUser =>
-  Object.fromEntries(Object.entries(user).filter(([field]) => impersonationField.test(field)));
+  const route = proxy ? `${server.host} through the proxy ${proxy.address.host}` : server.host;
+  throw unusableConfig(
+    `plain http to ${route} would send credentials unencrypted; use https, or remove the credentials if the server needs none`,
+    kubeconfig,
+  );
+}
+
+function staysOnLoopback(server: URL, proxy: Proxy | undefined): boolean {
+  if (proxy === undefined) return isLoopback(server.hostname);
+  // A proxy resolves names by itself, so only an address says where it will connect.
+  return isLoopback(proxy.address.hostname) && isLoopbackAddress(server.hostname);
+}
+
+/** The user with only the fields that take effect at this server. */
+export const effectiveUser = (user: KubeconfigUser, server: string): KubeconfigUser =>
+  withoutUnusedPlugin(withLoginFromUrl(server, user));
 
 /**
  * A user and password in the server's address, as for a gateway in front of it, replace any other

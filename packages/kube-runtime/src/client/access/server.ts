@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { checkServerIdentity } from 'node:tls';
 import { unusableConfig } from '../error.js';
+import { isLoopback } from '../loopback.js';
 import type { Access, Credentials, TlsFacts } from './access.js';
 import { createFileCache, type FileCache } from './file-cache.js';
 import { systemRoots } from './system-roots.js';
@@ -42,8 +43,8 @@ export interface ServerOptions {
   /** The name the server's certificate is checked against, when it is not the host of `url`. */
   readonly serverName?: string | undefined;
   /**
-   * Accepts any server certificate, and plain HTTP to any host. For experiments only. Default:
-   * false.
+   * Accepts any server certificate, and plain HTTP without credentials to any host. For experiments
+   * only. Default: false.
    */
   readonly insecure?: boolean | undefined;
   /** The user to impersonate, as with `kubectl --as`. Default: none. */
@@ -57,16 +58,6 @@ export interface Impersonation {
   readonly groups?: readonly string[] | undefined;
   readonly extra?: Readonly<Record<string, readonly string[]>> | undefined;
 }
-
-export const isLoopback = (hostname: string): boolean => {
-  const host = hostname.replace(/^\[|\]$/g, '');
-  return (
-    host === 'localhost' ||
-    host.endsWith('.localhost') ||
-    host === '::1' ||
-    (isIP(host) === 4 && host.startsWith('127.'))
-  );
-};
 
 /** An address for a message, without the user and password that may precede its host. */
 export const quotedAddress = (text: string): string =>
@@ -87,7 +78,7 @@ export const parseServerUrl = (text: string, { allowsRemoteHttp }: UrlRules): UR
     throw unusableConfig(`the server address ${url.origin} is neither https nor http`);
   }
   if (url.protocol === 'http:' && !allowsRemoteHttp && !isLoopback(url.hostname)) {
-    throw unusableConfig(`plain http to ${url.host} would send credentials unencrypted; use https`);
+    throw unusableConfig(`plain http to ${url.host} is not encrypted; use https`);
   }
   return url;
 };

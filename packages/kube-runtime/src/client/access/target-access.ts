@@ -2,7 +2,7 @@ import { clientError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
 import { readClusterInfo } from './cluster-info.js';
-import { chooseEndpoint, effectiveUser } from './credential-policy.js';
+import { chooseServerUrl, effectiveUser } from './credential-policy.js';
 import { ExecCredentialSource, withExecCredential } from './exec-credential.js';
 import { type ExecPlugin, isAttended } from './exec-plugin.js';
 import { accessThroughProvider } from './kube-config.js';
@@ -14,13 +14,10 @@ export const accessToTarget = async (
   target: KubeconfigTarget,
   env: Environment,
 ): Promise<Access> => {
-  const endpoint = chooseEndpoint(target);
-  const cluster = { ...target.cluster, server: endpoint.url };
-  const user = effectiveUser(target.user, endpoint);
+  const cluster = { ...target.cluster, server: chooseServerUrl(target) };
+  const user = effectiveUser(target.user, cluster.server);
   const plain: Access = {
-    ...accessToServer(buildServerOptions({ ...target, cluster, user }), {
-      allowsRemoteHttp: !endpoint.sendsCredentials || cluster['insecure-skip-tls-verify'],
-    }),
+    ...accessToServer(buildServerOptions({ ...target, cluster, user }), { allowsRemoteHttp: true }),
     proxyUrl: cluster['proxy-url'],
     disableCompression: cluster['disable-compression'],
     namespace: target.context.namespace,

@@ -8,6 +8,7 @@ import {
   keepAliveProbeMilliseconds,
   socketOptions,
 } from '../connection-options.js';
+import { pinLocalhost } from '../loopback.js';
 import { type Environment, loginHeaders, type Proxy, proxyFor } from './choose-proxy.js';
 
 /** The time that client-go gives a new connection. */
@@ -33,7 +34,9 @@ export const agentFor = (
   const create = agent.createConnection.bind(agent);
   const withOptions = (target: https.RequestOptions): https.RequestOptions => ({
     ...target,
-    ...(isSecure ? buildTlsOptions(target) : socketOptions),
+    ...(isSecure
+      ? buildTlsOptions(target)
+      : { ...socketOptions, ...pinLocalhost(server.hostname) }),
   });
   if (proxy === undefined) {
     agent.createConnection = (target, callback) => create(withOptions(target), callback);

@@ -1,7 +1,7 @@
 import { BlockList, isIP } from 'node:net';
 import { domainToASCII } from 'node:url';
-import { isLoopback } from '../access/server.js';
 import { blameProxy, unusableConfig } from '../error.js';
+import { isLoopback } from '../loopback.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

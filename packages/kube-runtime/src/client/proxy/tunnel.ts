@@ -7,6 +7,7 @@ import { SocksClient } from 'socks';
 import type { TlsFacts } from '../access/access.js';
 import { rootsWithExtraCaCerts, systemRoots } from '../access/system-roots.js';
 import { buildTlsOptions, socketOptions } from '../connection-options.js';
+import { pinLocalhost } from '../loopback.js';
 import { hostOf, loginHeaders, portOf, type Proxy } from './choose-proxy.js';
 
 /**
@@ -26,6 +27,7 @@ export const connectThrough = async (
   const port = portOf(address);
   const options = {
     ...(isSecure ? await buildProxyTlsOptions(host, facts) : socketOptions),
+    ...(server.protocol === 'http:' && pinLocalhost(host)),
     host,
     port,
     signal,
