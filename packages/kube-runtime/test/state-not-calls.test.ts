@@ -42,6 +42,7 @@ const leavesNoState: Readonly<Record<string, string>> = {
   'packages/kube-runtime/test/client/plain-http.slow.test.ts': 'the resolver of the system',
   'packages/kube-runtime/test/client/watch.slow.test.ts':
     'the keep-alive of a socket, which can not be read',
+  'packages/kube-runtime/test/informer/handlers.test.ts': 'what is written to standard error',
   'packages/node-update/test/pools/reports.test.ts': 'the random part of a pause',
   'packages/test-cluster/test/cluster.slow.test.ts': 'a warning of the process',
   'tests/bench/test/measure.test.ts': 'the clock and the processor time of the process',

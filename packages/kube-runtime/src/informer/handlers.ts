@@ -1,3 +1,5 @@
+import { has } from '../process/demand-options.js';
+
 /** Extra information for an `added` handler. */
 export interface AddedFacts {
   /**
@@ -14,7 +16,10 @@ export interface DeletedFacts {
   readonly isLastKnown: boolean;
 }
 
-/** Called in order after the store has changed. Errors and rejections go to `onHandlerError`. */
+/**
+ * Called in order after the store has changed. Errors and rejections go to `onHandlerError`, which
+ * by default prints them.
+ */
 export interface ChangeHandlers<T> {
   added?(object: T, facts: AddedFacts): unknown;
   updated?(object: T, previous: T): unknown;
@@ -36,7 +41,8 @@ export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerS
   const callSafely = (call: () => unknown) => {
     try {
       const result = call();
-      if (result instanceof Promise) result.catch(onError);
+      // `instanceof` would miss the promises of a library or of another realm.
+      if (has('then')(result)) Promise.resolve(result).catch(onError);
     } catch (error) {
       onError(error);
     }
@@ -51,6 +57,7 @@ export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerS
     deleted: (object, facts) =>
       subscriptions.forEach(({ handlers }) => callSafely(() => handlers.deleted?.(object, facts))),
     add: (handlers, existing) => {
+      refuseUnusableHandlers(handlers);
       const subscription = { handlers };
       subscriptions.add(subscription);
       existing.forEach((object) => callSafely(() => handlers.added?.(object, { isInitial: true })));
@@ -60,3 +67,33 @@ export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerS
     },
   };
 };
+
+const handlerNames = ['added', 'updated', 'deleted'];
+
+/** Throws a TypeError for handlers that would never be called. */
+function refuseUnusableHandlers(given: unknown): void {
+  const handlers: Readonly<Record<string, unknown>> = Object(given);
+  // A class may have methods for its own use. In an object literal, every function is a handler.
+  const functions = isObjectLiteral(handlers)
+    ? Object.keys(handlers).filter((name) => typeof handlers[name] === 'function')
+    : [];
+  const misnamed = functions.find((name) => !handlerNames.includes(name));
+  if (misnamed !== undefined) {
+    throw new TypeError(`onChange: unknown handler "${misnamed}": use added, updated or deleted`);
+  }
+
+  const present = handlerNames.filter((name) => handlers[name] !== undefined);
+  if (present.length === 0) {
+    throw new TypeError(
+      'onChange: expected an object with at least one of added, updated and deleted',
+    );
+  }
+  const uncallable = present.find((name) => typeof handlers[name] !== 'function');
+  if (uncallable !== undefined) throw new TypeError(`onChange: ${uncallable} must be a function`);
+}
+
+/** Each realm has an `Object.prototype` of its own, so this counts the prototypes instead. */
+function isObjectLiteral(value: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}

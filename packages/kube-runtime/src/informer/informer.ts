@@ -46,7 +46,10 @@ export interface InformerOptions<T extends KubeObject> {
    * at once when the cache has caught up. Default: false.
    */
   readonly relistAfterFailure?: boolean | undefined;
-  /** Called when a handler, indexer or transform throws. */
+  /**
+   * Called when a handler, indexer or transform throws, or a handler's promise rejects. The
+   * informer goes on, and does not repeat the call. Default: prints the error with `console.error`.
+   */
   readonly onHandlerError?: ((error: unknown) => void) | undefined;
   /**
    * Called when a list or watch fails and will be retried, or when an event of the wrong kind is
@@ -82,6 +85,9 @@ export interface Informer<T extends KubeObject> {
   /**
    * Subscribes to changes, after replaying the existing objects as `added`. Returns a function that
    * unsubscribes.
+   *
+   * @throws TypeError if there is no handler, if one is not a function, or if an object literal has
+   *   a function with another name.
    */
   onChange(handlers: ChangeHandlers<T>): () => void;
   /** Failures and the time since the last event, for probes and metrics. See `informerCheck`. */
@@ -169,7 +175,7 @@ class InformerCore<T extends KubeObject> {
     private readonly options: InformerOptions<T>,
   ) {
     const { clock = systemClock, random = Math.random, indexers = {}, onFailure } = options;
-    const onHandlerError = (error: unknown) => options.onHandlerError?.(error);
+    const onHandlerError = createErrorReporter(resource, options);
     this.timing = { clock, random };
     this.health = new HealthTracker(clock, (error) => onFailure?.(error));
     this.synced = new Promise((resolve) => {
@@ -218,6 +224,17 @@ class InformerCore<T extends KubeObject> {
       { pageSize, relistMilliseconds, relistAfterFailure },
     );
   }
+}
+
+/** The reporter never throws, because the reflector would take that for a failed watch. */
+function createErrorReporter(
+  { plural }: Resource,
+  options: Pick<InformerOptions<KubeObject>, 'onHandlerError'>,
+): (error: unknown) => void {
+  const print = (error: unknown): void =>
+    console.error(`A handler, indexer or transform of the informer for ${plural} failed:`, error);
+  if (options.onHandlerError === undefined) return print;
+  return (error) => attemptOr(() => options.onHandlerError?.(error), undefined, print);
 }
 
 function createTrimmer<T extends KubeObject>(
