@@ -54,6 +54,7 @@ export async function runInPlacePools(
   });
   const pools = createInformer<InPlacePool>(client, resources.inPlacePools, {
     onFailure: loop.onWatchFailure,
+    onHandlerError: loop.onHandlerError,
   });
   loop.addCache('pools', resources.inPlacePools.plural, pools);
 

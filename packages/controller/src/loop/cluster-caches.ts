@@ -48,28 +48,31 @@ const batchMilliseconds = 500;
 /** Creates the caches. They are empty until their informers are started. */
 export function createClusterCaches(
   target: KubeClient,
-  { readPod, clock, onFailure, onRefused }: CacheOptions,
+  { readPod, clock, onFailure, onHandlerError, onRefused }: CacheOptions,
 ): ClusterCaches {
   // An informer has one type for what arrives and what it stores. `transform` gets the raw object.
   const nodes = createInformer<CheckedObject<Node>>(target, resources.nodes, {
     onFailure,
+    onHandlerError,
     transform: readNode,
     indexers: { pool: poolNamesOf, inUpdate: (node) => (isInUpdate(node) ? [inUpdateKey] : []) },
   });
   const pods = createInformer<CheckedObject<Pod>>(target, resources.pods, {
     onFailure,
+    onHandlerError,
     transform: readPod,
     indexers: { node: (pod) => [nodeNameOf(pod)] },
   });
   const budgets = createInformer<CheckedObject<PodDisruptionBudget>>(
     target,
     resources.podDisruptionBudgets,
-    { onFailure, transform: (budget) => readObject('PodDisruptionBudget', budget) },
+    { onFailure, onHandlerError, transform: (budget) => readObject('PodDisruptionBudget', budget) },
   );
   const { volumes, slices } = createOptionalCaches(target, {
     serving: nodes.synced,
     clock,
     onFailure,
+    onHandlerError,
     onRefused,
   });
   return { nodes, pods, budgets, volumes, slices };

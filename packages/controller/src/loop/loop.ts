@@ -86,6 +86,8 @@ export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
   readonly takeChange: (pool: string) => boolean;
   /** The `onFailure` handler for the informers that are passed to `addCache`. */
   readonly onWatchFailure: (error: unknown) => void;
+  /** The `onHandlerError` of those informers. */
+  readonly onHandlerError: (error: unknown) => void;
   /**
    * Adds a cache that the driver needs. Call it before `run`. The loop starts the cache, waits for
    * it to sync, and after a write to the resource `plural` waits for the cache to show that write.
@@ -115,6 +117,7 @@ export function createLoop(options: LoopOptions): Loop {
     enqueue: (pool, milliseconds) => manager.enqueue(pool, milliseconds),
     takeChange: (pool) => manager.takeChange(pool),
     onWatchFailure: (error) => manager.onWatchFailure(error),
+    onHandlerError: (error) => manager.onHandlerError(error),
     addCache: (name, plural, cache) => manager.watches.addWrittenCache(name, plural, cache),
     run: (driver, signal, cancelled) => manager.run(driver, signal, cancelled),
   };
@@ -139,8 +142,13 @@ class Manager {
       observer: metrics?.queue('pool'),
       maximumMilliseconds: longestReconcileBackoffMilliseconds,
     });
-    const onFailure = (error: unknown): void => this.onWatchFailure(error);
-    this.caches = createClusterCaches(target, { readPod, clock, onFailure, onRefused });
+    this.caches = createClusterCaches(target, {
+      readPod,
+      clock,
+      onFailure: (error) => this.onWatchFailure(error),
+      onHandlerError: (error) => this.onHandlerError(error),
+      onRefused,
+    });
     this.watches = new Watches(this.caches);
     this.services = this.createServices(onRefused);
   }
@@ -209,6 +217,10 @@ class Manager {
     // The checks have to see every failure to tell when the next attempt begins.
     this.watches.pollChecks();
     this.driver?.onFailure?.(error, haveCachesSynced ? 'watch' : 'first-list');
+  }
+
+  onHandlerError(error: unknown): void {
+    this.options.log.error({ err: error }, 'Object could not be handled');
   }
 
   private async reconcile(

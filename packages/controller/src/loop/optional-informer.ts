@@ -31,6 +31,7 @@ export interface OptionalInformerOptions {
   readonly serving: Promise<boolean>;
   readonly clock: Clock;
   readonly onFailure: (error: unknown) => void;
+  readonly onHandlerError: (error: unknown) => void;
   readonly onRefused: OnRefused;
 }
 
@@ -102,6 +103,7 @@ class OptionalWatch<T extends KubeObject> {
       transform: optional.transform,
       indexers: { node: optional.nodesOf },
       onFailure: (error) => this.handleFailure(error),
+      onHandlerError: options.onHandlerError,
     });
     const syncedByRefusal = new Promise<boolean>((resolve) => {
       this.resolveSynced = resolve;

@@ -66,8 +66,12 @@ export function createCaches(loop: Loop, control: KubeClient, namespace: string)
     resource: Resource,
     options: InformerOptions<T>,
   ): Informer<T> {
-    const onFailure = loop.onWatchFailure;
-    const informer = createInformer(control, resource, { ...options, namespace, onFailure });
+    const informer = createInformer(control, resource, {
+      ...options,
+      namespace,
+      onFailure: loop.onWatchFailure,
+      onHandlerError: loop.onHandlerError,
+    });
     return loop.addCache(name, resource.plural, informer);
   }
 
