@@ -52,6 +52,8 @@ const defaultMaximumBytes = 256 * 1024 * 1024;
 /** Sends calls to one API server. It adds the time limit and headers, and handles retries. */
 export class Caller {
   readonly maximumResponseBytes: number;
+  /** The limits of the watches with `sharesTimeouts`. They run out when a call times out. */
+  readonly sharedLimits = new Set<TimeLimit>();
   private readonly clock: Clock;
   private readonly onRequest: CallerOptions['onRequest'];
   private readonly warn: (warning: string) => void;
@@ -83,6 +85,7 @@ export class Caller {
       const response = await this.send(this.encode(call), limit, call.retry);
       return parseObject(await readAnswer(response, this.maximumResponseBytes), what);
     } catch (failure) {
+      if (limit.cause() === 'timeout') for (const shared of this.sharedLimits) shared.restart(0);
       throw this.toKubeError(failure, what, limit);
     } finally {
       limit.release();

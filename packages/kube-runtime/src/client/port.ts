@@ -123,6 +123,11 @@ export interface WatchOptions extends CallOptions {
    */
   readonly idleMilliseconds?: number | undefined;
   /**
+   * Also rejects with `ClientTimeout` when a request of this client, other than a watch, times out.
+   * What has cut off that request may have cut off the watch too. Default: false.
+   */
+  readonly sharesTimeouts?: boolean | undefined;
+  /**
    * Whether the client repeats a start that is throttled or loses its connection. A cache sets it
    * to false, to learn at once that it is falling behind. Default: true.
    */

@@ -52,6 +52,7 @@ const requestOptionNames = [
   'metadataOnly',
   'timeoutSeconds',
   'idleMilliseconds',
+  'sharesTimeouts',
   'retry',
   'fieldManager',
   'dryRun',
@@ -109,10 +110,11 @@ export class Verbs implements KubeClient {
   ): AsyncGenerator<WatchEvent<T>> {
     checkOptionNames(options);
     const { caller, clock } = this;
-    const { namespace, signal, timeoutMilliseconds, retry, ...rest } = options;
+    const { namespace, signal, timeoutMilliseconds, retry, sharesTimeouts, ...rest } = options;
     const { timeoutSeconds = defaultWatchSeconds, idleMilliseconds = Infinity, ...query } = rest;
     // The server sends its headers at once, even without an event, so the usual limit applies.
     const limit = startTimeLimit(clock, defaultTimeoutMilliseconds, signal);
+    if (sharesTimeouts) caller.sharedLimits.add(limit);
     try {
       const path = withQuery(collectionPath(resource, namespace), {
         ...query,
@@ -132,6 +134,7 @@ export class Verbs implements KubeClient {
     } catch (failure) {
       throw caller.toKubeError(failure, `watch of ${resource.plural}`, limit);
     } finally {
+      caller.sharedLimits.delete(limit);
       limit.release();
     }
   }

@@ -10,6 +10,7 @@ import {
   type WatchEvent,
   type WatchOptions,
 } from '../../src/index.js';
+import { failureOf } from '../support/failure-of.js';
 import { node, nodes } from '../support/resources.js';
 import {
   type Answerer,
@@ -239,6 +240,29 @@ describe('limits of a watch', () => {
     await clock.advance(1);
     expect(await watching).toMatchObject({ error: { reason: 'ClientTimeout' } });
     expect(clock.pendingTimers).toBe(0);
+  });
+
+  it.each([
+    ['ends with a request that times out', true, 'ClientTimeout', 'ClientTimeout'],
+    ['outlives a request that is cancelled', true, 'ClientAborted', 'ClientAborted'],
+    ['outlives a request that times out', undefined, 'ClientTimeout', 'ClientAborted'],
+  ])('%s, if sharesTimeouts is %s', async (_, sharesTimeouts, ofRequest, ofWatch) => {
+    const { server, client, clock } = await start((response, sequence) => {
+      if (sequence === 1) response.write(line('ADDED', node('a')));
+    });
+    const events: string[] = [];
+    const ending = new AbortController();
+    const watching = read(client, { sharesTimeouts, signal: ending.signal }, events);
+    await until(() => events.length === 1);
+
+    const signal = ofRequest === 'ClientAborted' ? AbortSignal.abort() : undefined;
+    const failure = failureOf(client.get(nodes, { name: 'a' }, { signal }));
+    await clock.advance(30_000);
+    expect((await failure).reason).toBe(ofRequest);
+    await clock.advance(0);
+    ending.abort();
+    expect((await watching).error?.reason).toBe(ofWatch);
+    expect(server.requests[0]?.url).not.toContain('sharesTimeouts');
   });
 
   it('a bookmark a minute keeps a quiet watch open', async () => {

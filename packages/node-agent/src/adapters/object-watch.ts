@@ -100,11 +100,13 @@ class WatchLoop<T extends KubeObject> {
   private open(signal: AbortSignal): AsyncIterable<WatchEvent<T>> {
     // An idle agent relies on its watches, so it has to notice a connection that died silently. The
     // server ends a watch after five to nine minutes, and the client gives up 30 seconds later.
+    // Another request that times out is an earlier sign.
     const timeoutSeconds = 300 + Math.floor(Math.random() * 240);
     return this.watch.open({
       resourceVersion: this.resumeVersion,
       timeoutSeconds,
       idleMilliseconds: (timeoutSeconds + 30) * 1000,
+      sharesTimeouts: true,
       signal,
       retry: false,
     });
