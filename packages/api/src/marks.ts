@@ -147,8 +147,8 @@ export const marks = {
   /** Secret annotation, set by Gardener. The checksum of `osc.yaml`. */
   secretChecksum: 'checksum/data-script',
   /**
-   * Secret annotation, set by Gardener. With `true`, the agents of the pool apply changes one after
-   * another.
+   * Secret annotation, set by Gardener. `true` on the control plane pool of a self-hosted Shoot,
+   * whose nodes apply changes one after another. This project's agent refuses such a Secret.
    */
   serialReconciliation: 'reconciliation.osc.node-agent.gardener.cloud/serial',
   /**

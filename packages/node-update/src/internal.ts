@@ -1,6 +1,7 @@
 // Unsupported for users. These names are for this project's other packages and tests, and follow
 // semantic versioning between the packages: see tools/public-api/README.md.
 
+export { controlPlaneRefusal, refusalOfApplied } from './agent/control-plane.js';
 export { createNotifier, type Notifier } from './agent/notifier.js';
 export { writeFirstKubeconfig } from './credentials/first-kubeconfig.js';
 export { isBusy } from './decide/unit-job.js';

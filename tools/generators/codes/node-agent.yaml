@@ -95,6 +95,9 @@
     KUBECONFIG_NOT_FOUND:
       meaning: The host has no kubeconfig at the expected paths. Nothing was installed.
       fix: Set `agent.kubeconfig` in the chart, or `kubeconfig` in the agent's configuration, to the kubelet's kubeconfig.
+    SELF_HOSTED_CONTROL_PLANE:
+      meaning: The node runs the control plane of a self-hosted Shoot. Nothing was changed.
+      fix: Keep gardener-node-agent on this node.
     FILE_UNWRITABLE:
       meaning: A file cannot be written.
       fix: Run the command as root, and check that the file system is writable and has space.

@@ -27,6 +27,8 @@ export interface GardenerConfig extends GardenerTokens {
   readonly caBundle?: Uint8Array | undefined;
   /** The name of the Secret that holds the OperatingSystemConfig. */
   readonly secretName?: string | undefined;
+  /** The path of the file, if it is that of a control plane node of a self-hosted Shoot. */
+  readonly controlPlaneShownBy?: string | undefined;
 }
 
 /** The fields of Gardener's file that this agent reads. */
@@ -35,6 +37,10 @@ interface NodeAgentConfiguration {
     readonly server?: string;
     readonly caFile?: string;
     readonly caBundle?: string | null;
+  };
+  readonly bootstrap?: {
+    /** gardenlet enables this for control plane pools only, in `ComponentConfig`. */
+    readonly controlPlaneNodesEndpoints?: { readonly enabled?: boolean | string };
   };
   readonly controllers?: {
     readonly operatingSystemConfig?: { readonly secretName?: string };
@@ -81,6 +87,9 @@ const configFormat = defineConfig<NodeAgentConfiguration>(
       caFile: { type: 'string' },
       caBundle: { type: ['string', 'null'] },
     }),
+    bootstrap: openObject({
+      controlPlaneNodesEndpoints: openObject({ enabled: { type: ['boolean', 'string'] } }),
+    }),
     controllers: openObject({
       operatingSystemConfig: openObject({ secretName: { type: 'string' } }),
       token: openObject({
@@ -99,7 +108,9 @@ export async function readGardenerConfig(root: string): Promise<GardenerConfig> 
   const file = await findNewestConfigFile(root);
   if (file === undefined) return {};
 
-  const { apiServer = {}, controllers = {} } = await parseConfigFile(file);
+  const { apiServer = {}, bootstrap = {}, controllers = {} } = await parseConfigFile(file);
+  // `parseText` leaves a boolean in YAML as a string.
+  const isControlPlane = String(bootstrap.controlPlaneNodesEndpoints?.enabled) === 'true';
   const tokenPeriod = parseSyncPeriod(controllers.token?.syncPeriod, file);
 
   // An empty string counts as not set.
@@ -110,6 +121,7 @@ export async function readGardenerConfig(root: string): Promise<GardenerConfig> 
     secretName: controllers.operatingSystemConfig?.secretName || undefined,
     tokens: controllers.token?.syncConfigs,
     tokenPeriod,
+    controlPlaneShownBy: isControlPlane ? file.nodePath : undefined,
   };
 }
 

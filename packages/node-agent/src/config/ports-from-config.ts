@@ -89,11 +89,16 @@ export function portsFromConfig(
       containerd: createContainerdProgram(root, config.containerd),
     }),
     ...(probesRegistries && { registries: createRegistryProbe(files) }),
-    tokens: createTokenKeeper(config.tokens, () => readGardenerConfig(root), {
-      api,
-      files,
-      clock: systemClock,
-    }),
+    tokens: createTokenKeeper(
+      config.tokens,
+      () => readGardenerConfig(root),
+      {
+        api,
+        files,
+        clock: systemClock,
+      },
+      config.secretName,
+    ),
     // Without a kubeconfig there is no certificate of the agent to renew.
     ...(config.kubeconfig !== undefined && {
       certificates: createCertificateRequester(client, systemClock),

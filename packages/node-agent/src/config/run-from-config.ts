@@ -25,6 +25,7 @@ import { acquireAgentLock } from '../adapters/agent-lock.js';
 import { removeImageMounts } from '../adapters/containerd-images.js';
 import { systemClock } from '../adapters/system-clock.js';
 import type { AgentConfig } from './agent-config.js';
+import { refuseControlPlane } from './control-plane.js';
 import { readGardenerConfig } from './gardener-config.js';
 import { awaitConnection, type Connection, obeyPools } from './pool-mode.js';
 import { openClient, portsFromConfig, portsWithoutClient } from './ports-from-config.js';
@@ -103,6 +104,7 @@ async function applyConfigs({ config, ports, signal }: RunningProgram): Promise<
 async function bootstrapAndConnect(
   context: ProgramContext<AgentConfig>,
 ): Promise<Connection | undefined> {
+  await refuseControlPlane(context.config.root);
   const config = await bootstrap(context);
   if (context.signal.aborted) return undefined;
   return { client: await connect(context), config };

@@ -11,6 +11,7 @@ import { createContainerdImages, removeImageMounts } from '../adapters/container
 import { execute } from '../adapters/execute.js';
 import { createSystemctl } from '../adapters/systemctl.js';
 import type { AgentConfig } from '../config/agent-config.js';
+import { refuseControlPlane } from '../config/control-plane.js';
 import {
   kubeadmKubeconfig,
   listKubeconfigPaths,
@@ -98,6 +99,8 @@ export async function runInstaller(
   const root = await resolveRoot(flags.root);
   const disk = createDisk(root);
   try {
+    if (command !== 'uninstall') await refuseControlPlane(root);
+
     const { config, text } = await loadConfig(command, flags.config, disk);
     const invocation: Invocation = {
       command,

@@ -11,7 +11,9 @@ import { planChange } from '../plan/plan-change.js';
 import type { Plan, PlanProblem } from '../plan/plan.js';
 import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
+import type { ProblemError } from '../problems/problem.js';
 import type { Settings } from '../settings.js';
+import { refusalOfSecret } from './control-plane.js';
 import { readRunningOs } from './running-system.js';
 
 /** The current state of the Node, its Secret and the machine. */
@@ -22,10 +24,19 @@ export interface Observation extends Facts {
   readonly config: OperatingSystemConfig | BadConfig | undefined;
 }
 
+/** The Node, and the config in the Secret that it names. */
+export interface Desired extends Pick<
+  Observation,
+  'node' | 'secretName' | 'text' | 'checksum' | 'config'
+> {
+  /** Set if the agent must not change the host for this Secret. */
+  readonly refusal: ProblemError | undefined;
+}
+
 export async function readDesired(
-  { api }: Ports,
-  settings: Settings,
-): Promise<Pick<Observation, 'node' | 'secretName' | 'text' | 'checksum'>> {
+  { api }: Pick<Ports, 'api'>,
+  settings: { readonly secretName?: string | undefined },
+): Promise<Desired> {
   const node = await api.getNode();
   const secretName = secretNameOf(node) ?? settings.secretName;
   const secret = secretName === undefined ? undefined : await api.getSecret(secretName);
@@ -37,16 +48,16 @@ export async function readDesired(
       ? undefined
       : (secret?.metadata?.annotations?.[marks.secretChecksum] ??
         secretChecksum(text.toString('utf8')));
-  return { node, secretName, text, checksum };
+  const config = text === undefined ? undefined : await readConfig(text);
+  return { node, secretName, text, checksum, config, refusal: refusalOfSecret(secret, config) };
 }
 
 export async function observeForConfig(
   journal: Journal,
+  { node, secretName, text, checksum, config }: Desired,
   ports: Ports,
   settings: Settings,
 ): Promise<Observation> {
-  const { node, secretName, text, checksum } = await readDesired(ports, settings);
-  const config = text === undefined ? undefined : await readConfig(text);
   const plan =
     config !== undefined && needsPlan(journal, checksum)
       ? await planTo(config, journal, ports, settings)

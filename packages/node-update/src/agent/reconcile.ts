@@ -25,7 +25,7 @@ import type { RunEnd } from './carry-out.js';
 import { checkContainerd } from './check-containerd.js';
 import { continueConfigRun, startConfigRun } from './config-run.js';
 import { describeHeldBack, showHeldBack } from './held-back.js';
-import { observeForConfig, type Observation } from './observe.js';
+import { observeForConfig, type Observation, readDesired } from './observe.js';
 import { openJournal } from './open-journal.js';
 import { restoreAfterBoot } from './restore-after-boot.js';
 import { keepShared, takeOver } from './take-over.js';
@@ -52,15 +52,33 @@ export interface Reconciliation {
 export async function reconcile(agent: Agent): Promise<Reconciliation> {
   const { ports, settings } = agent;
 
-  const storedJournal = await takeOver(await openJournal(agent), ports);
-  if (mustFinish(storedJournal)) return continueRun(storedJournal, agent);
+  const storedJournal = await openJournal(agent);
+  if (mustFinish(storedJournal)) return finishOrderedRun(storedJournal, agent);
 
-  const journal = await restoreAfterBoot(storedJournal, ports, settings);
-  const observation = await observeForConfig(journal, ports, settings);
+  const desired = await readDesired(ports, settings);
+  if (desired.refusal !== undefined) {
+    ports.problems?.report('refusal', desired.refusal);
+    const { code, detail } = desired.refusal.problem;
+    return {
+      then: 'wait',
+      waitsFor: `corrected-config: ${code}: ${detail}`,
+      secretName: desired.secretName,
+    };
+  }
+  ports.problems?.clear('refusal');
+
+  const journal = await restoreAfterBoot(await takeOver(storedJournal, ports), ports, settings);
+  const observation = await observeForConfig(journal, desired, ports, settings);
   const next = decideNext(observation);
 
   const result = await carryOutDecision(next, observation, agent);
   return { ...result, secretName: observation.secretName };
+}
+
+/** Continues an ordered run, unless gardener-node-agent has ended it meanwhile. */
+async function finishOrderedRun(storedJournal: Journal, agent: Agent): Promise<Reconciliation> {
+  const journal = await takeOver(storedJournal, agent.ports);
+  return mustFinish(journal) ? continueRun(journal, agent) : { then: 'again' };
 }
 
 function carryOutDecision(

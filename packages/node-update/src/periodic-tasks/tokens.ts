@@ -1,3 +1,4 @@
+import { readDesired } from '../agent/observe.js';
 import { oneAtATime, type TokenFile, writeTokens } from '../credentials/secret-tokens.js';
 import { monotonic } from '../monotonic.js';
 import type { Ports, TokenSync } from '../ports.js';
@@ -25,11 +26,14 @@ export interface TokenKeeper extends TokenSync {
 /**
  * Keeps the tokens of the agent's own config and those that Gardener's config names. Where both
  * name a file, the own config wins.
+ *
+ * @param secretName the Secret with the node's config, unless the Node names one
  */
 export function createTokenKeeper(
   own: readonly TokenFile[],
   readGardeners: () => Promise<GardenerTokens>,
   { api, files, clock }: Pick<Ports, 'api' | 'files' | 'clock'>,
+  secretName?: string,
 ): TokenKeeper {
   const inTurn = oneAtATime();
   let last: { readonly list: string; readonly at: number } | undefined;
@@ -53,6 +57,11 @@ export function createTokenKeeper(
       const list = JSON.stringify(tokens);
       if (!isForced && last?.list === list && monotonic(clock) - last.at < period) {
         return { unreadable, failures: [] };
+      }
+      // A forced sync is part of work that the agent has already accepted.
+      if (!isForced && tokens.length > 0) {
+        const { refusal } = await readDesired({ api }, { secretName });
+        if (refusal !== undefined) throw refusal;
       }
       const failures = await writeTokens(tokens, api, files);
       last = failures.length === 0 ? { list, at: monotonic(clock) } : undefined;

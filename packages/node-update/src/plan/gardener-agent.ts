@@ -9,6 +9,8 @@ const unit = 'gardener-node-agent.service';
 const binary = '/opt/bin/gardener-node-agent';
 const settingsFile = /^\/var\/lib\/gardener-node-agent\/config[^/]*\.yaml$/;
 
+const apiServerManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+
 export interface Unmanaged {
   readonly ownUnit: string;
   /**
@@ -94,10 +96,16 @@ export const findKubernetesVersion = (config: OperatingSystemConfig): string | u
  * Only on Gardener's nodes: elsewhere the agent may use the kubelet's identity, which is not
  * allowed to set a role.
  */
-export function buildRoleLabels(config: OperatingSystemConfig): Readonly<Record<string, string>> {
-  if (!startsGardenerAgent(config)) return {};
-  const hasApiServer = config.spec.files?.some(
-    ({ path }) => path === '/etc/kubernetes/manifests/kube-apiserver.yaml',
-  );
-  return { [`node-role.kubernetes.io/${hasApiServer ? 'control-plane' : 'worker'}`]: '' };
+export const buildRoleLabels = (config: OperatingSystemConfig): Readonly<Record<string, string>> =>
+  startsGardenerAgent(config) ? { 'node-role.kubernetes.io/worker': '' } : {};
+
+/**
+ * Whether gardenlet made the config for the control plane of a self-hosted Shoot. Gardener gives a
+ * node that role if its config has the API server as a static pod.
+ *
+ * @source gardener-node-agent, `Reconcile`
+ */
+export function isForControlPlane(config: OperatingSystemConfig | undefined): boolean {
+  if (config === undefined || !startsGardenerAgent(config)) return false;
+  return config.spec.files?.some(({ path }) => path === apiServerManifest) ?? false;
 }

@@ -100,6 +100,11 @@ type ProblemCode =
   | 'SEVERAL_POOLS'
   /** The agent cannot read an InPlacePool. Fix: Correct the pool, or upgrade the agent. */
   | 'POOL_UNREADABLE'
+  /**
+   * The node runs the control plane of a self-hosted Shoot, so the agent applies nothing. Fix: Run
+   * `uninstall`, which restores gardener-node-agent.
+   */
+  | 'SELF_HOSTED_CONTROL_PLANE'
   /** Any other error. Fix: Read the agent's log on the node. */
   | 'AGENT_ERROR';
 
