@@ -46,11 +46,13 @@ async function rebuild(old: Journal | undefined, agent: Agent): Promise<Journal>
     old?.run === undefined
       ? await lastPlan(agent)
       : mergeLeftovers(old.run.plan, old.leftovers ?? old.run.plan);
-  const journal = rebuiltJournal({
+  const rebuilt = rebuiltJournal({
     node: await api.getNode(),
     hasApplied: applied !== undefined,
     unfinished,
   });
+  // Whatever damaged the journal may have damaged other files too.
+  const journal = { ...rebuilt, mustCompareFiles: true };
   await writeJournal(files, journal);
   // A run that only reports a failure still needs a config, to restore a fresh /etc from.
   if (old !== undefined) {

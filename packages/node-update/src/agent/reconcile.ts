@@ -27,6 +27,7 @@ import { continueConfigRun, startConfigRun } from './config-run.js';
 import { describeHeldBack, showHeldBack } from './held-back.js';
 import { observeForConfig, type Observation, readDesired } from './observe.js';
 import { openJournal } from './open-journal.js';
+import { repairFiles } from './repair-files.js';
 import { restoreAfterBoot } from './restore-after-boot.js';
 import { keepShared, takeOver } from './take-over.js';
 
@@ -67,7 +68,9 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
   }
   ports.problems?.clear('refusal');
 
-  const journal = await restoreAfterBoot(await takeOver(storedJournal, ports), ports, settings);
+  const ownJournal = await takeOver(storedJournal, ports);
+  const restoredJournal = await restoreAfterBoot(ownJournal, ports, settings);
+  const journal = await repairFiles(restoredJournal, agent);
   const observation = await observeForConfig(journal, desired, ports, settings);
   const next = decideNext(observation);
 

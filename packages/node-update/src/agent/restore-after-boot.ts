@@ -24,7 +24,13 @@ export async function restoreAfterBoot(
   if (journal.applied === undefined) return journal;
   const bootID = await ports.host.bootID();
   if (journal.seenBoot === bootID) return journal;
-  const bootedJournal = { ...journal, seenBoot: bootID };
+  // A journal that names no boot is that of a first config or a takeover, and shows no new boot.
+  const hasBooted = journal.seenBoot !== undefined;
+  const bootedJournal = {
+    ...journal,
+    seenBoot: bootID,
+    ...(hasBooted && { mustCompareFiles: true }),
+  };
   const next =
     (await withLostConfig(withoutJobs(bootedJournal), journal.applied, bootID, ports, settings)) ??
     bootedJournal;

@@ -88,7 +88,10 @@ const runSchema = object(
 );
 
 const journalFormat = defineConfig<Journal>({
-  ...object({ format: { const: 1 } }, { applied: string, leftovers: plan, jobs, run: runSchema }),
+  ...object(
+    { format: { const: 1 } },
+    { applied: string, leftovers: plan, jobs, run: runSchema, damagedFiles: strings },
+  ),
   // The agent never writes null.
   additionalProperties: { not: { type: 'null' } },
 });

@@ -22,6 +22,10 @@ export interface Journal {
   readonly answered?: string;
   /** The boot on which the agent last looked whether the applied config is still there. */
   readonly seenBoot?: string;
+  /** The host has booted, and its files have not been compared with the applied config since. */
+  readonly mustCompareFiles?: boolean;
+  /** Paths of the files that differed after a boot, until their repair is complete. */
+  readonly damagedFiles?: readonly string[];
   /**
    * What abandoned runs changed. It is rewritten or removed unconditionally, since it may be half
    * applied.

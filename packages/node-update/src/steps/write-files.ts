@@ -11,7 +11,7 @@ import { withContainerdSettings } from './configure-containerd.js';
 import { recordStartedUnits } from './started-units.js';
 import { done, type Step, type StepContext } from './step.js';
 
-const defaultMode = 0o600;
+export const defaultMode = 0o600;
 
 export const writeFiles: Step = {
   name: 'write-files',
@@ -135,11 +135,7 @@ async function resolveFileContent(
   { path, content }: File,
   { ports }: StepContext,
 ): Promise<Uint8Array | string> {
-  if (content.inline !== undefined) {
-    return content.inline.encoding === 'b64'
-      ? fromBase64(content.inline.data)
-      : content.inline.data;
-  }
+  if (content.inline !== undefined) return inlineContent(content.inline);
   if (content.secretRef === undefined) throw new Error(`${path} has no content`);
   const { name, dataKey } = content.secretRef;
   const value = (await ports.api.getSecret(name))?.data?.[dataKey];
@@ -168,5 +164,11 @@ async function extractFile(
   }
   await ports.images.extract(file, signal);
 }
+
+export const inlineContent = ({
+  encoding,
+  data,
+}: NonNullable<File['content']['inline']>): Uint8Array | string =>
+  encoding === 'b64' ? fromBase64(data) : data;
 
 const fromBase64 = (text: string): Uint8Array => Buffer.from(text, 'base64');

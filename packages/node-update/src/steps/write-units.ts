@@ -8,7 +8,7 @@ import { recordStartedUnits } from './started-units.js';
 import { done, type Step, type StepContext } from './step.js';
 import { isPending, runJobs } from './unit-jobs.js';
 
-const unitMode = 0o600;
+export const unitMode = 0o600;
 const unitPath = (unit: string): string => `${paths.units}/${unit}`;
 const removalKey = ({ run }: StepContext): string => `${run().id}/removal`;
 const dropInFolder = (unit: string): string => `${unitPath(unit)}.d`;
