@@ -58,6 +58,8 @@ export interface LoopOptions {
   readonly syncTimeoutMilliseconds?: number | undefined;
   /** Called when an optional permission is missing. Default: log a warning. */
   readonly onRefused?: OnRefused;
+  /** Called with an error that a cache has logged, for a program whose `log` is silent. */
+  readonly onHandlerError?: (error: unknown) => void;
   /** How to call checks and hooks. */
   readonly calling?: CallingOptions | undefined;
   /** Called after each reconcile, whether or not it has failed. */
@@ -221,6 +223,7 @@ class Manager {
 
   onHandlerError(error: unknown): void {
     this.options.log.error({ err: error }, 'Object could not be handled');
+    this.options.onHandlerError?.(error);
   }
 
   private async reconcile(

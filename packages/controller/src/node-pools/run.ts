@@ -18,6 +18,7 @@ import { isListing } from '../loop/outage.js';
 import { deletionWarnings, namespaceWarnings } from '../loop/pool-status.js';
 import { withCompleteWrites } from './complete-writes.js';
 import { createNodePoolDriver, type DriverOptions } from './driver.js';
+import { describeErrorForLog } from './error-text.js';
 import { FailureHandler } from './failures.js';
 import type { NodePoolKind, NodePoolPlan } from './pool-kind.js';
 import { drainCheckObjects } from './reader.js';
@@ -133,6 +134,13 @@ function buildLoopOptions<PoolPlan extends NodePoolPlan, Snapshot>(
     // The failure handler decides when to stop waiting, by the length of the outage.
     syncTimeoutMilliseconds: Infinity,
     onRefused: (what, loss) => onWarning(`may not list ${what}, so ${loss}`),
+    onHandlerError(error) {
+      try {
+        onWarning(`an object could not be handled: ${describeErrorForLog(error)}`);
+      } catch (errorOfCallback) {
+        ending.endWithError(errorOfCallback);
+      }
+    },
     isStatusFinal: () =>
       ending.hasEndedWith('plan') || (ending.hasEndedWith('error') && failures.hasFailingRead()),
     onReconciled: () => liveness.onPassEnded(),

@@ -229,14 +229,16 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
 
 describe('plain HTTP', () => {
   it.each(['http', 'socks5'] as const)(
-    'passes a proxy that speaks %s, if the kubeconfig has no credentials',
+    'passes a proxy that speaks %s, without the credentials of the kubeconfig',
     async (scheme) => {
       const server = await startStubServer((_, response) => json(response, 200, {}));
       const proxy = await startProxy(scheme, { login: 'a:b' });
       toStop.push(server.stop);
       const host = `api.cluster.test:${server.port}`;
       const env = { HTTP_PROXY: `${scheme}://a:b@${proxy.host}` };
-      await readNode(await open({ kubeconfig: kubeconfig(`http://${host}`, { as: 'jane' }), env }));
+      await readNode(
+        await open({ kubeconfig: kubeconfig(`http://${host}`, { token: 't', as: 'jane' }), env }),
+      );
       expect(proxy.asked).toEqual([
         scheme === 'socks5' ? host : `http://${host}/api/v1/nodes/worker-1`,
       ]);
