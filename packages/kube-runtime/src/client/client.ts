@@ -23,8 +23,8 @@ export interface KubeClientOptions {
    * kubeconfig sets `disable-compression`.
    *
    * The client differs from kubectl in these ways:
-   * - It sends credentials over plain HTTP to loopback. A request that would carry them to another
-   *   host or proxy fails with `ClientConfiguration`, where kubectl leaves them out.
+   * - It sends credentials over plain HTTP to loopback. For another host, it leaves them out as
+   *   kubectl does, but fails with `ClientConfiguration` if `insecure-skip-tls-verify` is set.
    * - If `server` has no scheme, it uses HTTPS if the kubeconfig names a certificate.
    * - It refuses a kubeconfig or token file above 16 MiB, or one that is neither UTF-8 nor UTF-16
    *   with a byte order mark.

@@ -37,7 +37,6 @@ const idToken = `${base64('{}')}.${base64('{"exp":4102444800}')}.x`;
 
 const credentials: [string, Configure, string][] = [
   ['a token', withUser(() => ({ token: 't' })), 'Bearer t'],
-  ['a token without insecure-skip-tls-verify', withUser(() => ({ token: 't' }), {}), 'Bearer t'],
   ['a token file', withUser(async () => ({ tokenFile: await write('token', 't') })), 'Bearer t'],
   ['a password', withUser(() => ({ username: 'a', password: 'b' })), `Basic ${base64('a:b')}`],
   [
@@ -98,6 +97,12 @@ describe.each(credentials)('over plain HTTP, %s', (_, configure, authorization) 
 });
 
 describe('over plain HTTP', () => {
+  it('another host is used without the token, unless verification is skipped', async () => {
+    const { env, remoteUrl, authorizations } = await startNetwork();
+    await readNode(await open({ kubeconfig: kubeconfig(remoteUrl, { token: 't' }), env }));
+    expect(authorizations()).toEqual([undefined]);
+  });
+
   it('another host is used until the kubeconfig file gets credentials', async () => {
     const { env, remoteUrl, authorizations } = await startNetwork();
     const path = await write('config', kubeconfig(remoteUrl, { as: 'jane' }, skipsVerification));

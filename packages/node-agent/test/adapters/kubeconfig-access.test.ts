@@ -33,7 +33,11 @@ describe('a kubeconfig that is tried', () => {
   });
 
   it('and would send its token to another host over plain HTTP is refused', async () => {
-    const remote = { server: 'http://api.test', 'proxy-url': cluster.url };
+    const remote = {
+      server: 'http://api.test',
+      'insecure-skip-tls-verify': true,
+      'proxy-url': cluster.url,
+    };
     expect(await access.refusalOf(kubeconfigOf({ token: 'a' }, remote), signal)).toMatch(
       /^plain http to api\.test .* would send credentials unencrypted; use https/,
     );

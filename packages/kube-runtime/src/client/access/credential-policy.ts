@@ -9,6 +9,8 @@ import { quotedAddress } from './server.js';
 
 const startsWithScheme = /^[a-z][a-z0-9+.-]*:\/\//i;
 const containsPath = /\/./;
+/** `as`, `as-uid`, `as-groups` and `as-user-extra`. */
+const impersonationField = /^as(-|$)/;
 
 /**
  * The server's URL, which `accessToServer` refuses if it is malformed. A bare `host:port` gets
@@ -60,9 +62,22 @@ function staysOnLoopback(server: URL, proxy: Proxy | undefined): boolean {
   return isLoopback(proxy.address.hostname) && isLoopbackAddress(server.hostname);
 }
 
-/** The user with only the fields that take effect at this server. */
-export const effectiveUser = (user: KubeconfigUser, server: string): KubeconfigUser =>
-  withoutUnusedPlugin(withLoginFromUrl(server, user));
+/**
+ * The user with only the fields that take effect at this cluster. Over plain HTTP, as to a remote
+ * `kubectl proxy`, kubectl sends no credentials (clientcmd/client_config.go), and neither do we.
+ * But `insecure-skip-tls-verify` shows that HTTPS was meant, so there they stay, and are refused.
+ */
+export function effectiveUser(
+  user: KubeconfigUser,
+  { server = '', 'insecure-skip-tls-verify': skipsVerification }: KubeconfigTarget['cluster'],
+): KubeconfigUser {
+  const isRemoteHttp = server.toLowerCase().startsWith('http:') && !isLoopbackUrl(server);
+  if (isRemoteHttp && skipsVerification !== true) return onlyImpersonation(user);
+  return withoutUnusedPlugin(withLoginFromUrl(server, user));
+}
+
+const onlyImpersonation = (user: KubeconfigUser): KubeconfigUser =>
+  Object.fromEntries(Object.entries(user).filter(([field]) => impersonationField.test(field)));
 
 /**
  * A user and password in the server's address, as for a gateway in front of it, replace any other

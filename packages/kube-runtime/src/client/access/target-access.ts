@@ -15,7 +15,7 @@ export const accessToTarget = async (
   env: Environment,
 ): Promise<Access> => {
   const cluster = { ...target.cluster, server: chooseServerUrl(target) };
-  const user = effectiveUser(target.user, cluster.server);
+  const user = effectiveUser(target.user, cluster);
   const plain: Access = {
     ...accessToServer(buildServerOptions({ ...target, cluster, user }), { allowsRemoteHttp: true }),
     proxyUrl: cluster['proxy-url'],
