@@ -1,13 +1,15 @@
-// The commands of examples/pools, in a real shell. The stand-ins answer as each tool's manual says;
-// absolute paths lead into a folder.
+// The commands of examples/pools, in a real shell. Stand-ins replace the tools, and absolute paths
+// lead into a folder.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   utimesSync,
   writeFileSync,
 } from 'node:fs';
@@ -48,10 +50,11 @@ function createHost(
   return {
     root,
     read,
-    run(name: 'upToDate' | 'prepare' | 'apply'): number | null {
+    write,
+    run(name: 'upToDate' | 'prepare' | 'apply', target = pool.spec.target ?? ''): number | null {
       const [command = '', ...args] = pool.spec[name]!.map(below);
       const env = {
-        ...buildWork(pool, '', 'node-1').environment,
+        ...buildWork({ ...pool, spec: { ...pool.spec, target } }, '', 'node-1').environment,
         PATH: `${root}/bin:/usr/bin:/bin`,
         ROOT: root,
       };
@@ -109,18 +112,21 @@ it("the manual's reboot pool has the upToDate of the example", () => {
 const booted = (image: string | null): string =>
   JSON.stringify({ status: { booted: { image: image && { image: { image } } } } });
 const jq = `exec ${process.execPath} -e 'const found = process.argv[1].split(".").slice(1).reduce((at, key) => at?.[key], JSON.parse(fs.readFileSync(0))); console.log(found); process.exit(found ? 0 : 1)' "$2"`;
+const exitsOn = (word: string, status: number): string =>
+  `case " $* " in *" ${word} "*) exit ${status} ;; esac`;
 
 it.each<[string, Record<string, string>, number, Record<string, string>?]>([
   ['reboot', {}, 1, { 'run/reboot-required': '' }],
   ['reboot', {}, 1, { 'run/reboot-needed': '' }],
   ['apt', { 'apt-get': 'echo "Inst libc6 [2.41-6] (2.41-12 Debian:13 [amd64])"' }, 1],
   ['apt', { 'apt-get': 'echo "The following packages have been kept back:"' }, 0],
-  ['apt', { 'apt-get': 'exit 100' }, 2],
-  ['dnf', { dnf: 'exit 100' }, 1],
-  ['dnf', { dnf: 'exit 1' }, 2],
-  ['zypper', { zypper: 'exit 100' }, 1],
-  ['zypper', { zypper: 'exit 101' }, 1],
-  ['zypper', { zypper: 'exit 1' }, 2],
+  ['apt', { 'apt-get': exitsOn('--simulate', 100) }, 2],
+  ['dnf', { dnf: exitsOn('check-update', 100) }, 1],
+  ['dnf', { dnf: exitsOn('check-update', 1) }, 2],
+  ['zypper', { zypper: exitsOn('patch-check', 100) }, 1],
+  ['zypper', { zypper: exitsOn('patch-check', 101) }, 1],
+  ['zypper', { zypper: exitsOn('patch-check', 106) }, 2],
+  ['zypper', { zypper: exitsOn('patch-check', 1) }, 2],
   ['zypper', { zypper: '' }, 1, { 'run/reboot-needed': '' }],
   ['bootc', { jq, bootc: `echo '${booted('registry.example/node-os:42.1')}'` }, 0],
   ['bootc', { jq, bootc: `echo '${booted('registry.example/node-os:42.0')}'` }, 1],
@@ -155,7 +161,7 @@ it.each([
   ['zypper', 'zypper', 8],
 ])('%s.yaml only downloads before the drain, and fails if %s does', (name, program, status) => {
   const [good, bad] = ['', `exit ${status}`].map((script) =>
-    createHost(poolsIn(name)[0]!, { dpkg: '', [program]: script }),
+    createHost(poolsIn(name)[0]!, { dpkg: '', sleep: '', [program]: script }),
   );
   expect([good!.run('prepare'), good!.read('calls').trim().split('\n').at(-1)]).toEqual([
     0,
@@ -164,19 +170,187 @@ it.each([
   expect([good!.run('apply'), bad!.run('prepare'), bad!.run('apply')]).toEqual([0, status, status]);
 });
 
-it.each([
-  ['apt', 'apt-get', 'echo Inst libc6'],
-  ['dnf', 'dnf', 'test "$2" != check-update || exit 100'],
-  ['zypper', 'zypper', 'test "$3" != patch-check || exit 100'],
-])(
-  '%s.yaml leaves an update that appears after apply for the next day',
-  (name, program, script) => {
-    const host = createHost(poolsIn(name)[0]!, { dpkg: '', [program]: script });
-    expect([host.run('upToDate'), host.run('apply'), host.run('upToDate')]).toEqual([1, 0, 0]);
-    utimesSync(join(host.root, 'var/lib/pool-patched'), 0, Date.now() / 1000 - 25 * 3600);
-    expect(host.run('upToDate')).toBe(1);
-  },
-);
+/**
+ * The package managers, as apt 2.6, dnf 4.14 and zypper 1.14 behave. The files `mirror`, `lists`,
+ * `downloaded` and `installed` each hold a version of the only package. An `outage` is `short` if
+ * `sleep` ends it. A `lock` is released for a program that waits for it.
+ */
+const packageManagerHelpers = `
+  words=" $* "
+  has() { case $words in *"$1"*) ;; *) return 1 ;; esac; }
+  fetch() { test ! -e outage && cp mirror lists; }
+  is_pending() { test -e lists && ! cmp -s lists installed; }
+  download() { ! is_pending || cmp -s lists downloaded || { test ! -e outage && cp lists downloaded; }; }
+  install() { ! is_pending || cp lists installed; }
+`;
+const packageManagers = {
+  'apt-get': `${packageManagerHelpers}
+    if has ' update '; then
+      test ! -e lock || exit 100
+      fetch || ! has --error-on=any || exit 100
+    elif has ' indextargets '; then
+      test ! -e lists || echo 'MetaKey: main/binary-amd64/Packages'
+    elif has --simulate; then
+      ! is_pending || echo 'Inst demo'
+    else
+      test ! -e lock || has DPkg::Lock::Timeout || exit 100
+      download || exit 100
+      has --download-only || install
+    fi`,
+  // The repository has skip_if_unavailable=True. Its metadata has expired only during an outage.
+  dnf: `${packageManagerHelpers}
+    skip() { has '*.skip_if_unavailable=False' && exit 1; exit 0; }
+    if has --cacheonly; then
+      test -e lists || skip
+    elif has --refresh || test ! -e lists; then
+      fetch || skip
+    elif test -e outage && ! has '*.metadata_expire=never'; then
+      skip
+    fi
+    if has check-update; then
+      ! is_pending || exit 100
+    elif has upgrade; then
+      download || exit 1
+      has --downloadonly || install
+    fi`,
+  // Autorefresh fails during an outage, and otherwise takes the lists for recent enough.
+  zypper: `${packageManagerHelpers}
+    test ! -e lock || test -n "$ZYPP_LOCK_TIMEOUT" || exit 7
+    if has ' refresh '; then fetch || exit 4; exit 0; fi
+    test -e lists || fetch || exit 106
+    test ! -e outage || has --no-refresh || exit 106
+    if has patch-check; then
+      ! is_pending || exit 101
+    else
+      download || exit 8
+      has --download-only || install
+    fi`,
+  sleep: 'test "$(cat outage)" != short || rm outage',
+  dpkg: '',
+};
+
+describe.each(['apt', 'dnf', 'zypper'])('%s.yaml and its mirror', (name) => {
+  const hostWith = (files: Readonly<Record<string, string>> = {}) =>
+    createHost(poolsIn(name)[0]!, packageManagers, { installed: '1', mirror: '1', ...files });
+  type Host = ReturnType<typeof hostWith>;
+
+  function passHours(host: Host, hours: number): void {
+    const folder = join(host.root, 'var/lib');
+    for (const file of readdirSync(folder)) {
+      const path = join(folder, file);
+      utimesSync(path, 0, statSync(path).mtimeMs / 1000 - hours * 3600);
+    }
+  }
+
+  /** A host that has found and downloaded version 2. */
+  function preparedHost(target?: string): Host {
+    const host = hostWith({ mirror: '2' });
+    expect([host.run('upToDate', target), host.run('prepare', target)]).toEqual([1, 0]);
+    return host;
+  }
+
+  function patchedHost(target?: string): Host {
+    const host = preparedHost(target);
+    expect([host.run('apply', target), host.read('installed')]).toEqual([0, '2']);
+    return host;
+  }
+
+  it.each<[string, Record<string, string>, number]>([
+    ['no lists, and nothing new', {}, 0],
+    ['no lists, and an update', { mirror: '2' }, 1],
+    ['no lists, and no mirror', { outage: 'long' }, 2],
+    ['old lists, and nothing new', { lists: '1' }, 0],
+    ['old lists, and an update', { lists: '1', mirror: '2' }, 1],
+    ['old lists, and no mirror', { lists: '1', outage: 'long' }, 2],
+  ])('answers on a host with %s', (_, files, status) => {
+    expect(hostWith(files).run('upToDate')).toBe(status);
+  });
+
+  it.each([
+    [23, 0],
+    [25, 2],
+  ])('answers after an outage of %d hours with %d, and recovers', (hours, status) => {
+    const host = hostWith();
+    host.run('upToDate');
+    host.write('outage', 'long');
+    passHours(host, hours - 1);
+    host.run('upToDate');
+    passHours(host, 1);
+    expect(host.run('upToDate')).toBe(status);
+
+    rmSync(join(host.root, 'outage'));
+    expect(host.run('upToDate')).toBe(0);
+  });
+
+  it('does not take deleted lists for fresh ones', () => {
+    const host = hostWith();
+    host.run('upToDate');
+    rmSync(join(host.root, 'lists'));
+    host.write('outage', 'long');
+    expect(host.run('upToDate')).toBe(2);
+  });
+
+  it.each([undefined, 'march'])('pauses for a day after an update to target %s', (target) => {
+    const host = patchedHost(target);
+    host.write('mirror', '3');
+    passHours(host, 23);
+    expect(host.run('upToDate', target)).toBe(0);
+
+    passHours(host, 2);
+    expect(host.run('upToDate', target)).toBe(1);
+  });
+
+  it.each<[string, Record<string, string>, number]>([
+    ['nothing new', {}, 0],
+    ['an update', { mirror: '3' }, 1],
+    ['no mirror', { outage: 'long' }, 2],
+  ])('looks at once for a new target, and finds %s', (_, files, status) => {
+    const host = patchedHost('march');
+    for (const [path, text] of Object.entries(files)) host.write(path, text);
+    expect(host.run('upToDate', 'urgent')).toBe(status);
+  });
+
+  it.each([
+    [undefined, 0],
+    ['urgent', 1],
+  ])('answers for an empty pool-patched and target %s with %d', (target, status) => {
+    const host = hostWith({ 'var/lib/pool-patched': '', lists: '1', mirror: '2' });
+    expect(host.run('upToDate', target)).toBe(status);
+  });
+
+  it.each([
+    ['a held lock', 'lock', ''],
+    ['an outage', 'outage', 'long'],
+  ])("finishes a node's turn in spite of %s", (_, path, text) => {
+    const host = preparedHost();
+    host.write(path, text);
+    const statuses = (['upToDate', 'prepare', 'apply', 'upToDate'] as const).map((command) =>
+      host.run(command),
+    );
+    expect([statuses, host.read('installed')]).toEqual([[1, 0, 0, 0], '2']);
+  });
+
+  it.each([
+    ['short', { succeeds: true, installed: '3', upToDate: 0 }],
+    ['long', { succeeds: false, installed: '1', upToDate: 1 }],
+  ])('meets a %s outage with an update that came after prepare', (outage, expected) => {
+    const host = preparedHost();
+    host.write('mirror', '3');
+    host.run('upToDate');
+    host.write('outage', outage);
+    expect({
+      succeeds: host.run('apply') === 0,
+      installed: host.read('installed'),
+      upToDate: host.run('upToDate'),
+    }).toEqual(expected);
+  });
+
+  it('installs the newest packages if an update is requested during the pause', () => {
+    const host = patchedHost();
+    host.write('mirror', '3');
+    expect([host.run('prepare'), host.run('apply'), host.read('installed')]).toEqual([0, 0, '3']);
+  });
+});
 
 it.each([
   ['102', 0],
@@ -185,9 +359,9 @@ it.each([
   ['103 103 103', 103],
 ])('zypper.yaml applies patches that exit with %s, and ends with %d', (codes, status) => {
   const host = createHost(poolsIn('zypper')[0]!, {
-    zypper: `exit $(echo ${codes} | cut -d' ' -f$(wc -l <$ROOT/calls))`,
+    zypper: `${exitsOn('--download-only', 0)}; echo >>rounds; exit $(echo ${codes} | cut -d' ' -f$(wc -l <rounds))`,
   });
-  expect([host.run('apply'), host.read('calls').trim().split('\n').length]).toEqual([
+  expect([host.run('apply'), host.read('rounds').length]).toEqual([
     status,
     codes.split(' ').length,
   ]);
