@@ -272,9 +272,14 @@ describe('the agent leaves alone', () => {
     expect(contentOf(memory, settings)).toBe('edited');
   });
 
-  it('a sound file if its own copy of the applied config is the stale one', async () => {
+  it.each([
+    ['sound', {}],
+    ['empty', { [paths.foreignLastApplied]: '' }],
+    ['missing', { [paths.foreignLastApplied]: undefined }],
+  ])('a sound file if its own copy of the config is stale, and the other %s', async (_, other) => {
     const memory = await settledNode(appConfig());
-    await bootWith(memory, { [paths.lastApplied]: JSON.stringify(appConfig({}, 'older')) });
+    const stale = JSON.stringify(appConfig({}, 'older'));
+    await bootWith(memory, { [paths.lastApplied]: stale, ...other });
     await runAgent(memory);
     expect(contentOf(memory, settings)).toBe('applied');
   });

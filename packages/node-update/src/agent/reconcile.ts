@@ -70,7 +70,7 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
 
   const ownJournal = await takeOver(storedJournal, ports);
   const restoredJournal = await restoreAfterBoot(ownJournal, ports, settings);
-  const journal = await repairFiles(restoredJournal, agent);
+  const journal = await repairFiles(restoredJournal, desired, agent);
   const observation = await observeForConfig(journal, desired, ports, settings);
   const next = decideNext(observation);
 

@@ -4,16 +4,17 @@
 //
 // A repair is not a run, so that a unit that does not start cannot hold up a newer config.
 import type { OperatingSystemConfig, Unit } from '@gardener-inplace/api';
-import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool/internal';
+import { collectFiles, mergeUnits, secretChecksum } from '@gardener-inplace/worker-pool/internal';
 import {
   containerdPaths,
   containerdSettingsOf,
   hostsPath,
   registriesOf,
 } from '../containerd/settings.js';
+import { readText } from '../journal/files.js';
 import { writeJournal } from '../journal/journal-file.js';
 import type { Journal } from '../journal/journal.js';
-import { readApplied, readConfigFile, usable } from '../journal/last-applied.js';
+import { readConfigFile, usable } from '../journal/last-applied.js';
 import { kubeletUnit, paths } from '../paths.js';
 import { withEverything } from '../plan/plan-change.js';
 import { emptyPlan, type Plan } from '../plan/plan.js';
@@ -26,6 +27,7 @@ import { readUnitState } from '../steps/unit-jobs.js';
 import { defaultMode, inlineContent } from '../steps/write-files.js';
 import { unitMode } from '../steps/write-units.js';
 import type { Agent } from './agent.js';
+import type { Desired } from './observe.js';
 
 interface AppliedFile {
   readonly path: string;
@@ -40,13 +42,17 @@ const source = 'repair';
  * first, because only its end decides what is applied. A file that cannot be written is reported,
  * and tried again in the next pass.
  */
-export async function repairFiles(journal: Journal, agent: Agent): Promise<Journal> {
+export async function repairFiles(
+  journal: Journal,
+  desired: Desired,
+  agent: Agent,
+): Promise<Journal> {
   const { ports } = agent;
   const { mustCompareFiles, damagedFiles = [], ...otherFields } = journal;
   if (journal.run?.finished === false) return journal;
   if (mustCompareFiles !== true && damagedFiles.length === 0) return journal;
 
-  const config = usable(await readApplied(ports.files));
+  const config = await findAppliedConfig(journal, desired, ports.files);
   if (config === undefined) return journal;
 
   const damaged: AppliedFile[] = [];
@@ -68,6 +74,22 @@ export async function repairFiles(journal: Journal, agent: Agent): Promise<Journ
   return next;
 }
 
+/**
+ * Returns the config that has the journal's checksum, if any is left. The crash may have hit the
+ * agent's copy too, and a stale copy would overwrite sound files.
+ */
+async function findAppliedConfig(
+  { applied }: Journal,
+  desired: Desired,
+  files: FileSystem,
+): Promise<OperatingSystemConfig | undefined> {
+  if (desired.checksum === applied) return usable(desired.config);
+
+  const copy = await readText(files, paths.lastApplied);
+  if (copy === undefined || secretChecksum(copy) !== applied) return undefined;
+  return usable(await readConfigFile(files, paths.lastApplied));
+}
+
 const pathOf = ({ path }: AppliedFile): string => path;
 
 async function isIntact({ path, content }: AppliedFile, files: FileSystem): Promise<boolean> {
@@ -85,14 +107,10 @@ async function listRepairableFiles(
   const managed = listTouchedPaths(withEverything(emptyPlan, config, hostName, settings));
   // A failed or abandoned run may have left the content of another config in these.
   const halfApplied = listTouchedPaths(leftovers ?? emptyPlan);
-  // The crash may have hit a copy of the applied config instead, so both copies must agree.
-  const shared = usable(await readConfigFile(ports.files, paths.foreignLastApplied));
-  const sharedFiles = collectInlineFiles(shared ?? config, hostName);
 
   return [...collectInlineFiles(config, hostName).values()]
     .filter(({ path }) => managed.includes(path) && !halfApplied.includes(path))
-    .filter(({ path }) => !isChangedOnPurpose(path, config, settings))
-    .filter(({ path, content }) => sharedFiles.get(path)?.content.equals(content));
+    .filter(({ path }) => !isChangedOnPurpose(path, config, settings));
 }
 
 /** By path. As in a run, the last entry for a path wins, and units come after files. */
