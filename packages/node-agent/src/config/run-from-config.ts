@@ -34,6 +34,7 @@ import { type RunningProgram, startPeriodicTasks, startReporting } from './start
 
 /** Runs the agent until the signal aborts, or until it asks to be restarted. */
 export async function runFromConfig(context: ProgramContext<AgentConfig>): Promise<void> {
+  await refuseControlPlane(context.config.root);
   const connection =
     context.config.inPlacePools === true
       ? await awaitConnection(context)
@@ -104,7 +105,6 @@ async function applyConfigs({ config, ports, signal }: RunningProgram): Promise<
 async function bootstrapAndConnect(
   context: ProgramContext<AgentConfig>,
 ): Promise<Connection | undefined> {
-  await refuseControlPlane(context.config.root);
   const config = await bootstrap(context);
   if (context.signal.aborted) return undefined;
   return { client: await connect(context), config };
