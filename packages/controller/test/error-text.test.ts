@@ -115,6 +115,11 @@ it.each<[string, () => unknown, forNode: string, forLog?: string]>([
     () => ({ status: 3, args: [secret], stderr: secret, url: `https://bmc.invalid/${secret}` }),
     '{"status":3,"url":"https://bmc.invalid"}',
   ],
+  [
+    "a message beside a command's result",
+    () => Object.assign(new Error('the BMC is busy'), { exitCode: 0, stdout: secret }),
+    'the BMC is busy',
+  ],
   ['a plain message', () => new Error('the BMC is busy'), 'the BMC is busy'],
 ])('%s is described without its secret', async (...[, update, forNode, forLog = forNode]) => {
   const thrown = await catchFrom(update);

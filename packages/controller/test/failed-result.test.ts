@@ -35,6 +35,7 @@ it.each([
   ['a rejected promise', [{ status: 'rejected', reason: new Error('busy') }], 'busy'],
   ['an error', new Error('busy'), 'busy'],
   ['a result that is not ok', { ok: false, error: 'hunter2' }, 'the result has ok: false'],
+  ['an error with the exit code 0', Object.assign(new Error('busy'), { exitCode: 0 }), 'busy'],
   ['false', false, 'the result is false'],
   ['a list with false', [true, false], 'the result is false'],
 ])('%s is a failure', (_, result, message) => {
@@ -49,6 +50,7 @@ it.each([
   ['a Response with 200', new Response()],
   ['a response with 204', { statusCode: 204, headers: {} }],
   ['a list of successes', [new Response(), 'done']],
+  ['a record with a status and a pid', { status: 'running', pid: 7 }],
   ['true', true],
   ['a record with a code', { code: 200, body: 'done' }],
   ['a settled success', [{ status: 'fulfilled', value: new Response() }]],

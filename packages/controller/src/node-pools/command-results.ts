@@ -17,9 +17,11 @@ export function readCommandEnd(value: object): CommandEnd | undefined {
   // ChildProcess, execa, zx and tinyexec
   if ('exitCode' in value) return { exitCode: fields['exitCode'], signal };
   // spawnSync
-  if ('status' in value && 'pid' in value) return { exitCode: fields['status'], signal };
+  if ('status' in value && 'pid' in value && 'signal' in value)
+    return { exitCode: fields['status'], signal };
   // node-ssh and shelljs
-  if ('code' in value && 'stdout' in value) return { exitCode: fields['code'], signal };
+  if ('code' in value && 'stdout' in value && 'stderr' in value)
+    return { exitCode: fields['code'], signal };
 
   return Array.isArray(value) ? readExitEvent(value) : undefined;
 }

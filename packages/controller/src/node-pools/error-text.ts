@@ -107,8 +107,8 @@ function shortenMessage(message: string, error: CommandFields): string {
   }
 
   // The message of zx is the command's output, and that of tinyexec has its arguments.
-  const hasOutput = 'exitCode' in error && ('stdout' in error || 'output' in error);
-  const end = hasOutput ? readCommandEnd(error) : undefined;
+  const isFromZxOrTinyexec = 'exitCode' in error && ('stdall' in error || 'output' in error);
+  const end = isFromZxOrTinyexec ? readCommandEnd(error) : undefined;
   return end === undefined ? message : describeCommandEnd(end);
 }
 

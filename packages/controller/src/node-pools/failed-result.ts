@@ -27,7 +27,9 @@ export function throwIfFailed(result: unknown): void {
 function throwIfFailedCommand(result: object, end: CommandEnd): void {
   // execa, zx and `spawnSync` may fail a command that exits with 0, such as after a timeout.
   const { failed, ok, error } = result as Readonly<Record<string, unknown>>;
-  if (end.exitCode === 0 && failed !== true && ok !== false && !error) return;
+  const isError = result instanceof Error && ok !== true;
+  const isMarkedAsFailed = isError || failed === true || ok === false || Boolean(error);
+  if (end.exitCode === 0 && !isMarkedAsFailed) return;
 
   if ('message' in result) throw result;
   throw isRecord(error) ? error : new Error(describeCommandEnd(end));
