@@ -146,12 +146,10 @@ describe('two programs at once', () => {
     expect([...jobs.map(({ updated }) => updated.toSorted()), mostCordoned]).toEqual([all, all, 1]);
   });
 
-  it('do not wait for a node that the other has set aside', async () => {
+  it('one updates a node that the other has set aside', async () => {
     await startCluster();
-    await runJob('first', 'v2', { setAside: () => ({ b: { as: 'repair' } }) });
-    const second = await startJob('second', 'v2');
-    await pool.until(() => second.updated.length === 2);
-    expect(second.updated).toEqual(['a', 'c']);
+    const first = await runJob('first', 'v2', { setAside: () => ({ b: { as: 'repair' } }) });
+    expect([first, await runJob('second', 'v2')]).toEqual([['a', 'c'], all]);
   });
 
   it('one reports a rollout that is gone, and finishes once its name is removed', async () => {

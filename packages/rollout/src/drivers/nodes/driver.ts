@@ -1,7 +1,12 @@
 // Turns the snapshot of a pool without Machines into a rollout for the core: a `RolloutPool` and an
 // `UpdateDriver`. `planNodes` uses them as they are, and an InPlacePool adds an `Overlay`.
 import { marks, type Node } from '@gardener-inplace/api';
-import { decodeNode, holdsSlot, isAgentUpdatingHost } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  holdsSlot,
+  isAgentUpdatingHost,
+  poolNamedIn,
+} from '@gardener-inplace/node-state/internal';
 import { indexPods } from '../../drain/pods.js';
 import { readPoolNode } from '../../node/pool-node.js';
 import { describeNodeOutage, whyBeingRemoved } from '../../node/taints.js';
@@ -21,7 +26,7 @@ import type { Budget, ClusterFacts, Removal, RolloutPool } from '../../core/type
 import { type DepartedNodes, findDepartedCandidates } from './departed-nodes.js';
 import { buildNodeFacts } from './node-facts.js';
 import { findTurnBlocker, observeOtherRollouts, type OtherRollouts } from './other-rollouts.js';
-import { reachedTargetOf } from './reached-targets.js';
+import { lastRolloutOn, reachedTargetOf } from './reached-targets.js';
 import type { NodesRecord } from './record.js';
 import { type NodeReader, type ObservedSnapshot, observeSnapshot } from './snapshot.js';
 import { explainUnconfirmedSuccess, judgeNodeSuccess } from './success.js';
@@ -109,7 +114,16 @@ function describePool(sources: RolloutSources): RolloutPool {
   const podsOn = readOnce(snapshot, indexPods, sources.objects.pods);
   const isAuto = options.updateStrategy !== 'ManualInPlaceUpdate';
 
-  const factSources = { slots, podsOn, isAuto, policy, options, id: snapshot.id, foreignNodes };
+  const factSources = {
+    slots,
+    podsOn,
+    isAuto,
+    policy,
+    options,
+    id: snapshot.id,
+    record,
+    foreignNodes,
+  };
   const nodes = sources.members
     .map((decoded) => buildNodeFacts(factSources, decoded))
     .map((facts) => withUpdateState({ slots, record }, overlay?.completeNodeFacts(facts) ?? facts));
@@ -210,8 +224,24 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
     judgeSuccess: (member) => judgeNodeSuccess(member, options),
     whyUnconfirmed: explainUnconfirmedSuccess,
     hasStored: ({ node }, target) => reachedTargetOf(node, snapshot.id) === target,
+    isProtected: (member) => mayBeCanaryOfOtherRollout(sources, member),
     classifyRemoval: (name, uid) => classifyRemoval(sources, name, uid),
   };
+}
+
+/** Only the rollout that has updated a node last knows when its protection is over. */
+function mayBeCanaryOfOtherRollout(
+  { snapshot, overlay }: RolloutSources,
+  { node, phase, marks: { lastUpdate } }: RolloutNode,
+): boolean {
+  if (phase !== 'Idle' || lastUpdate === undefined) return false;
+
+  const isInPlacePool = overlay !== undefined;
+  if (!isInPlacePool && snapshot.id === undefined) return false;
+  if (poolNamedIn(lastUpdate) !== undefined) return !isInPlacePool;
+
+  const program = lastRolloutOn(node);
+  return program !== undefined && program !== snapshot.id;
 }
 
 function listGates({ options, others, now }: RolloutSources): UpdateDriver['gates'] {

@@ -6,8 +6,10 @@ import { findStartupTaint } from '../../node/taints.js';
 import { isReady, isTerminating, nameOf } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { NodeFacts } from '../../core/node.js';
+import { wasUnhealthy } from '../../core/record/unhealthy.js';
 import type { RolloutPool } from '../../core/types.js';
 import { isTargetOfOtherRollout, reachedTargetOf } from './reached-targets.js';
+import type { NodesRecord } from './record.js';
 import type { DecodedNode, ObservedSnapshot } from './snapshot.js';
 import { askCallerIfUpdated } from './success.js';
 import type { NodesOptions } from './types.js';
@@ -18,6 +20,7 @@ interface FactSources extends Pick<RolloutPool, 'slots' | 'podsOn' | 'isAuto'> {
   readonly options: NodesOptions;
   /** The `id` of the snapshot. */
   readonly id: string | undefined;
+  readonly record: NodesRecord | undefined;
   readonly foreignNodes: ObservedSnapshot['foreignNodes'];
 }
 
@@ -26,8 +29,8 @@ export function buildNodeFacts(sources: FactSources, decoded: DecodedNode): Node
   const name = nameOf(node);
   const isBeingDeleted = isTerminating(node);
   const isNodeReady = !isBeingDeleted && isReady(node);
-  const isInOtherPool = holdsSlot(sources.foreignNodes.get(name)?.phase ?? 'Idle');
-  const isAvailable = isNodeReady && isInService(decoded) && !isInOtherPool;
+  const isInOtherUpdate = holdsSlot(sources.foreignNodes.get(name)?.phase ?? 'Idle');
+  const isAvailable = isNodeReady && isInService(decoded) && !isInOtherUpdate;
 
   return {
     name,
@@ -46,9 +49,19 @@ export function buildNodeFacts(sources: FactSources, decoded: DecodedNode): Node
     isAvailable,
     // A slot is stored before the node is cordoned, so an available node may have one already.
     isWorking: isAvailable && !sources.slots.has(name),
-    isInOtherPool,
+    isInOtherPool: isInOtherUpdate && !isInDoubt(sources.record, name),
     settings: {},
   };
+}
+
+/**
+ * Whether our update may have harmed the node. Another rollout does not know that, and takes the
+ * harm for the node's usual state. So we keep judging such a node during that rollout's update.
+ */
+function isInDoubt(record: NodesRecord | undefined, name: string): boolean {
+  const track = record?.progress?.tracked?.find((each) => each.name === name);
+  if (track !== undefined && track.state !== 'back') return true;
+  return wasUnhealthy(record?.progress ?? record?.memory, name);
 }
 
 /** Whether no cordon, startup taint or update keeps pods off the node. */

@@ -19,7 +19,7 @@ import {
   readMarks,
   taintOwnerOf,
 } from '@gardener-inplace/node-state/internal';
-import type { SetAsideNodes } from '../../core/record/set-aside.js';
+import { type SetAsideNodes, takesNoSlot } from '../../core/record/set-aside.js';
 import { stuckMilliseconds } from '../../core/record/stall.js';
 import { planTransition, type UpdateContext } from '../../core/steps/driver.js';
 import { holdBlocker } from '../../node/hold.js';
@@ -42,6 +42,14 @@ export interface OtherRollouts {
   readonly busyNodes: readonly ForeignNode[];
   /** Why the pool has to wait for its turn. Undefined if there are no `busyNodes`. */
   readonly blocker: Blocker | undefined;
+}
+
+/** A pool, as the steps below need it. */
+interface SharingPool {
+  readonly rollout: UpdateContext;
+  /** The `id` of the snapshot. An InPlacePool has none. */
+  readonly id: string | undefined;
+  readonly others: OtherRollouts;
 }
 
 /**
@@ -78,7 +86,7 @@ export function observeOtherRollouts(
   return { foreignNodes, busyNodes, blocker: first && explainForeignNode(first, now) };
 }
 
-/** A rollout goes on without a node that has failed, is set aside or is held, and may even end. */
+/** A rollout goes on without a node that has failed, is set aside or is held. */
 function isBusy({ node, phase }: ForeignNode, now: string): boolean {
   if (holdsSlot(phase)) return phase !== 'Failed';
 
@@ -87,18 +95,25 @@ function isBusy({ node, phase }: ForeignNode, now: string): boolean {
 }
 
 /**
- * Returns the blocker of a wait for this node. Nothing shows whether the other rollout still runs,
- * so the wait counts as planned only during an update that has begun recently.
+ * Returns the blocker of a wait for this node. An InPlacePool reports its own problems, and loses
+ * its marks when it is deleted. But nothing shows whether a program still runs, so the wait for one
+ * counts as planned only during an update that has begun recently.
  */
-export function explainForeignNode(foreign: ForeignNode, now: string): Blocker {
+function explainForeignNode(foreign: ForeignNode, now: string): Blocker {
   const { node, phase, marks: nodeMarks, owner } = foreign;
+  const name = nameOf(node);
   const pool = poolNamedIn(owner);
   const rollout = pool === undefined ? `the rollout ${owner}` : `the InPlacePool ${pool}`;
-  const cause = `${rollout} came first, and has not finished with ${nameOf(node)}`;
 
+  if (!isBusy(foreign, now)) {
+    const state = phase === 'Failed' ? 'has failed' : 'is held or set aside';
+    const help = 'resolve that there, or set the node aside in this pool';
+    return blocked('OTHER_POOL_FIRST', `${name} ${state} in ${rollout}`, { help });
+  }
+
+  const cause = `${rollout} came first, and has not finished with ${name}`;
   const claimAge = Date.parse(now) - Date.parse(nodeMarks.claim?.since ?? '');
-  const isAtWork = phase !== 'Failed' && claimAge < stuckMilliseconds;
-  if (isAtWork) return blocked('OTHER_POOL_BUSY', cause);
+  if (pool !== undefined || claimAge < stuckMilliseconds) return blocked('OTHER_POOL_BUSY', cause);
 
   const help = `let it finish; if it is gone for good, remove the annotation ${poolAnnotation} from its nodes`;
   return blocked('OTHER_POOL_FIRST', cause, { help });
@@ -117,46 +132,45 @@ export function findTurnBlocker(
   return blocker !== undefined && !readMarks(node).selected ? blocker : undefined;
 }
 
-/**
- * Drops the decisions about foreign nodes. While the pool waits for its turn, it also leaves idle
- * nodes as they are: it makes no candidates, and the other rollout's canaries stay protected.
- */
+/** Drops the decisions about foreign nodes, and those that make a candidate too early. */
 export function respectOtherRollouts(
-  { nodes }: UpdateContext,
-  { foreignNodes, blocker }: OtherRollouts,
+  pool: SharingPool,
   decisions: readonly Decision[],
 ): readonly Decision[] {
-  if (foreignNodes.size === 0) return decisions;
+  const { foreignNodes, blocker } = pool.others;
+  if (foreignNodes.size === 0 && pool.rollout.setAside.size === 0) return decisions;
 
-  const idleNodes = new Set(nodes.filter(({ phase }) => phase === 'Idle').map(({ name }) => name));
   return decisions.filter(({ kind, subject }) => {
     const name = subject.slice('Node/'.length);
     if (foreignNodes.has(name)) return false;
-
-    const isAboutCandidacy = kind === 'candidate' || kind === 'release';
-    return blocker === undefined || !idleNodes.has(name) || !isAboutCandidacy;
+    return kind !== 'candidate' || (blocker === undefined && !isLeftToOthers(pool, name));
   });
 }
 
+/** A program may end without a node that it has set aside, so it keeps no marks on that node. */
+const isLeftToOthers = ({ id, rollout }: SharingPool, name: string): boolean =>
+  id !== undefined && takesNoSlot(rollout.setAside, name);
+
 /**
- * Breaks the tie of two rollouts that both have candidates, and so wait for each other. The one
- * whose id sorts first gives its candidates up, and marks them again when it is its turn.
+ * Gives up candidates. If two rollouts both have some, and so wait for each other, the one whose id
+ * sorts first gives up all, and marks them again when it is its turn.
  */
-export function planYielding(
-  rollout: UpdateContext,
-  { busyNodes }: OtherRollouts,
-): readonly Decision[] {
-  const { id = '', nodes, slots } = rollout;
-  if (!busyNodes.some(({ owner }) => id < owner)) return [];
+export function planYielding(pool: SharingPool): readonly Decision[] {
+  const { rollout, others } = pool;
+  const { id = '', nodes, slots, setAside } = rollout;
+  const losesTie = others.busyNodes.some(({ owner }) => id < owner);
+  if (!losesTie && setAside.size === 0) return [];
 
   return decideEach(nodes, (member) => {
     if (member.phase !== 'Candidate' || slots.has(member.name)) return undefined;
+    if (!losesTie && !isLeftToOthers(pool, member.name)) return undefined;
 
     const release = planTransition(rollout, member, {
       kind: 'release',
       event: 'template-reverted',
     });
-    return release && { ...release, why: 'another rollout goes first' };
+    const why = losesTie ? 'another rollout goes first' : 'the node is set aside';
+    return release && { ...release, why };
   });
 }
 

@@ -167,7 +167,7 @@ function buildNextRecord(
 }
 
 function planNodeDecisions(nodesRollout: NodesRollout, selection: Selection): readonly Decision[] {
-  const { rollout, id, others, departed, takesBareSuccess } = nodesRollout;
+  const { rollout, id, departed, takesBareSuccess } = nodesRollout;
   const judgedByLabel = takesBareSuccess ? rollout.nodes : [];
 
   const decisions = [
@@ -175,7 +175,7 @@ function planNodeDecisions(nodesRollout: NodesRollout, selection: Selection): re
     ...planRepairs(rollout),
     ...planDepartures(rollout, departed),
     ...planOpenings(rollout),
-    ...planYielding(rollout, others),
+    ...planYielding(nodesRollout),
     ...planCandidates(rollout),
     ...planCanceledDrains(rollout),
     ...decideEach(judgedByLabel, (member) => planBareResult(rollout, member, id)),
@@ -189,7 +189,7 @@ function planNodeDecisions(nodesRollout: NodesRollout, selection: Selection): re
     ...planSoftTaints(rollout),
     ...(id === undefined && !rollout.kind.sharesNodes ? [] : planAdoptions(rollout)),
   ];
-  return dropConflictingDecisions(rollout, respectOtherRollouts(rollout, others, decisions));
+  return dropConflictingDecisions(rollout, respectOtherRollouts(nodesRollout, decisions));
 }
 
 /**

@@ -20,6 +20,9 @@ export function reachedTargetOf(node: Node, id: string | undefined): string | un
   return entries.find(([owner]) => owner === id)?.[1];
 }
 
+/** Returns the id of the rollout that has written the latest note. */
+export const lastRolloutOn = (node: Node): string | undefined => readEntries(node).at(-1)?.[0];
+
 /** Whether the target is that of an InPlacePool, or one that another rollout has reached. */
 export function isTargetOfOtherRollout(
   node: Node,
@@ -52,8 +55,9 @@ export function annotateReachedTarget(
 }
 
 function readEntries(node: Node): readonly Entry[] {
-  const text = annotationsOf(node)[marks.reachedTargets];
-  if (text === undefined) return [];
+  // A user who removes `reached-target` wants the node to be updated again.
+  const { [marks.reachedTarget]: last, [marks.reachedTargets]: text } = annotationsOf(node);
+  if (last === undefined || text === undefined) return [];
   return text.split(' ').map(toEntry);
 }
 

@@ -100,7 +100,8 @@ export function summarizePool(pool: SummarizedPool, remarks?: Remarks): Summary 
 function chooseSelectionBlocker({ rollout, others }: SummarizedPool): Blocker | undefined {
   const own = whyNoNodeIsSelected(rollout)?.blocker;
   const isOnlyWaiting = own?.code === 'NO_FREE_SLOT' || own?.code === 'NOTHING_TO_SELECT';
-  return isOnlyWaiting ? (others.blocker ?? own) : own;
+  if (others.blocker === undefined || !isOnlyWaiting) return own;
+  return rollout.nodes.some(({ state }) => state === 'waiting') ? others.blocker : own;
 }
 
 function describeMembers(

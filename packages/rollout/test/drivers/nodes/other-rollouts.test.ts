@@ -3,8 +3,9 @@
 import { marks } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
+import { planNodes } from '../../../src/index.js';
 import { Cluster } from './in-place-pools.js';
-import { Pool } from './pool.js';
+import { gpus, Pool } from './pool.js';
 
 const ownerKey = 'inplace.gardener.cloud/candidate-of';
 
@@ -54,7 +55,10 @@ describe('the notes of reached targets', () => {
 
   it('keep the latest 50 rollouts, and serve a caller without an id', () => {
     const earlier = Array.from({ length: 50 }, (_, index) => `ops/job-${index}=a=${index}`);
-    const pool = named('a').patch('a', annotated({ [marks.reachedTargets]: earlier.join(' ') }));
+    const pool = named('a').patch(
+      'a',
+      annotated({ [marks.reachedTarget]: 'a=49', [marks.reachedTargets]: earlier.join(' ') }),
+    );
     pool.finish();
     const notes = annotationsOf(pool.node('a'))[marks.reachedTargets];
     expect(notes?.split(' ')).toEqual([...earlier.slice(1), 'ops/firmware=v2']);
@@ -74,7 +78,8 @@ describe("another rollout's candidate", () => {
   ])('%s, and keeps its marks', (_, patch, waves) => {
     const pool = named('abc').patch('a', patch);
     const before = pool.node('a');
-    expect([pool.finish(), pool.plan().blocker?.code]).toEqual([waves, 'OTHER_POOL_FIRST']);
+    expect(pool.finish()).toEqual(waves);
+    expect(pool.plan().blocker?.cause).toMatch(/the \w+ (ops\/other|os)\b/);
     expect(pool.node('a')).toBe(before);
   });
 
@@ -97,6 +102,63 @@ describe("another rollout's candidate", () => {
     pool.options = { updateStrategy: 'ManualInPlaceUpdate' };
     expect(pool.finish()).toEqual(['b']);
   });
+});
+
+describe('a canary that another rollout selects too', () => {
+  const protection = (pool: Pool | Cluster) =>
+    annotationsOf(pool.node('a'))[marks.autoscalerScaleDownDisabled];
+
+  it('still stops its own rollout after that one has updated it', () => {
+    const pool = named('ab');
+    pool.policy = { canary: 1, soak: '10m' };
+    pool.settle().update('a', gpus(0)).settle(15);
+
+    const claim = { [marks.target]: 'v7', [marks.selectedSince]: pool.now() };
+    pool.patch('a', candidateOf('ops/other', claim)).settle(1);
+    const cleared = { [ownerKey]: null, [marks.target]: null, [marks.selectedSince]: null };
+    pool.patch('a', { metadata: { labels: { [marks.candidate]: null }, annotations: cleared } });
+    expect([pool.settle(15).settle(15).finish(), pool.plan().poolStatus.state]).toEqual([
+      [],
+      'stopped',
+    ]);
+  });
+
+  it('stays protected from the autoscaler during its soak, and no longer', () => {
+    const pool = named('a', 'ops/other');
+    pool.finish();
+    const { record } = pool;
+    Object.assign(pool, { facts: { id: 'ops/firmware' }, record: undefined });
+    pool.policy = { canary: 1, soak: '10m' };
+    pool.add({ ...pool.node('a'), metadata: { name: 'b', labels: { pool: 'metal' } } });
+    pool.settle().update('a');
+
+    const ofOther = { nodes: [pool.node('a')], pods: [], budgets: [], target: 'v2', record };
+    const { decisions } = planNodes({ ...ofOther, id: 'ops/other' }, {}, pool.now());
+    const cluster = new Cluster('a').patch('a', annotated(annotationsOf(pool.node('a'))));
+    cluster.report('a', 'up-to-date').settle();
+    expect([decisions, protection(pool), protection(cluster)]).toEqual([[], 'true', 'true']);
+    expect(protection(pool.settle(11))).toBeUndefined();
+  });
+});
+
+it('leaves no marks on a node that it has set aside, and marks it again later', () => {
+  const pool = named('ab').settle();
+  const { facts } = pool;
+  pool.facts = { ...facts, setAside: { b: { as: 'repair' } } };
+  expect([pool.finish(), pool.plan().isComplete]).toEqual([['a'], true]);
+  expect(annotationsOf(pool.node('b'))[ownerKey]).toBeUndefined();
+
+  pool.facts = facts;
+  expect(pool.finish()).toEqual(['b']);
+});
+
+it.each([
+  ['pool:os', 'waiting'],
+  ['ops/other', 'stopped'],
+])('two hours behind an idle candidate of %s, a pool is %s', (owner, state) => {
+  const pool = named('ab').patch('a', candidateOf(owner)).settle();
+  for (let minutes = 0; minutes < 120; minutes += 5) pool.settle(5);
+  expect(pool.plan().poolStatus.state).toBe(state);
 });
 
 describe('a rollout knows its own marks', () => {
