@@ -221,7 +221,7 @@ function createDriver(sources: RolloutSources, pool: RolloutPool): UpdateDriver 
     staging: {},
     lostNodeDeadline: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,
 
-    judgeSuccess: (member) => judgeNodeSuccess(member, options),
+    judgeSuccess: (member) => judgeNodeSuccess(member, options, snapshot.id),
     whyUnconfirmed: explainUnconfirmedSuccess,
     hasStored: ({ node }, target) => reachedTargetOf(node, snapshot.id) === target,
     isProtected: (member) => mayBeCanaryOfOtherRollout(sources, member),

@@ -112,11 +112,11 @@ function explainForeignNode(foreign: ForeignNode, now: string): Blocker {
   }
 
   const cause = `${rollout} came first, and has not finished with ${name}`;
-  const claimAge = Date.parse(now) - Date.parse(nodeMarks.claim?.since ?? '');
-  if (pool !== undefined || claimAge < stuckMilliseconds) return blocked('OTHER_POOL_BUSY', cause);
+  if (pool !== undefined) return blocked('OTHER_POOL_BUSY', cause);
 
-  const help = `let it finish; if it is gone for good, remove the annotation ${poolAnnotation} from its nodes`;
-  return blocked('OTHER_POOL_FIRST', cause, { help });
+  const isAtWork = Date.parse(now) - Date.parse(nodeMarks.claim?.since ?? '') < stuckMilliseconds;
+  const help = `see what it waits for; if its program is gone for good, remove the annotation ${poolAnnotation} from its nodes`;
+  return blocked(isAtWork ? 'OTHER_POOL_BUSY' : 'OTHER_POOL_FIRST', cause, { help });
 }
 
 /** Returns why another rollout keeps a member from starting. */
@@ -180,6 +180,8 @@ export function planAdoptions({ id, nodes }: UpdateContext): readonly Decision[]
 
   return decideEach(nodes, ({ name, node, phase }) => {
     if (phase === 'Idle' || poolAnnotation in annotationsOf(node)) return undefined;
+    // With our id, another rollout's success would pass for ours.
+    if (phase === 'Succeeded') return undefined;
 
     const write = annotateNode(node, { [poolAnnotation]: id });
     return decide('configure', `Node/${name}`, 'its marks have no owner', [write]);

@@ -1,7 +1,9 @@
 // Decides whether the success that an agent reports on a node without a Machine counts, and for
 // which target.
 import type { Node } from '@gardener-inplace/api';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { NodeMarks } from '@gardener-inplace/node-state';
+import { poolAnnotation } from '@gardener-inplace/node-state/internal';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import type { RolloutNode } from '../../core/node.js';
 import type { SuccessVerdict } from '../../core/steps/driver.js';
@@ -10,12 +12,22 @@ import type { NodesOptions } from './types.js';
 /**
  * Judges a node in the phase `Succeeded`. A success counts for the target that the agent's attempt
  * names. Without an attempt, only the caller's `isUpdated` can confirm it.
+ *
+ * @param id that of the snapshot
  */
-export function judgeNodeSuccess(member: RolloutNode, options: NodesOptions): SuccessVerdict {
+export function judgeNodeSuccess(
+  member: RolloutNode,
+  options: NodesOptions,
+  id?: string,
+): SuccessVerdict {
   const { node, target, marks: nodeMarks } = member;
   const { attempt, claim, ready } = nodeMarks;
   const claimed = claim?.target ?? target!;
   if (hasFinishedOtherTarget(nodeMarks, claimed)) return { is: 'for another target' };
+
+  // A rollout that is gone may have had the same name for another target.
+  const isTakenOver = id !== undefined && !(poolAnnotation in annotationsOf(node));
+  if (isTakenOver && options.isUpdated === undefined) return { is: 'for another target' };
 
   // The time of this attempt is not compared with the claim's, as the agent's clock may be behind.
   const hasFinishedClaim = attempt?.ended !== undefined && attempt.target === claimed;

@@ -161,6 +161,17 @@ it.each([
   expect(pool.plan().poolStatus.state).toBe(state);
 });
 
+it.each(['Ready', 'Succeeded'])(
+  'updates a node itself that it takes over in the phase %s',
+  (phase) => {
+    const pool = named('a', 'ops/gone').settle();
+    if (phase === 'Succeeded') pool.event('a', 'attempt-started').event('a', 'update-succeeded');
+    Object.assign(pool, { facts: { id: 'ops/firmware' }, record: undefined });
+    pool.settle().patch('a', annotated({ [ownerKey]: null }));
+    expect([pool.finish(), pool.plan().isComplete]).toEqual([['a'], true]);
+  },
+);
+
 describe('a rollout knows its own marks', () => {
   it('if it began without an id', () => {
     const pool = new Pool('abc').settle();
