@@ -13,15 +13,14 @@ export interface CommandEnd {
 export function readCommandEnd(value: object): CommandEnd | undefined {
   const fields = value as Fields;
   const signal = fields['signal'] ?? fields['signalCode'];
+  const has = (...keys: readonly string[]): boolean => keys.every((key) => key in value);
 
   // ChildProcess, execa, zx and tinyexec
-  if ('exitCode' in value) return { exitCode: fields['exitCode'], signal };
+  if (has('exitCode')) return { exitCode: fields['exitCode'], signal };
   // spawnSync
-  if ('status' in value && 'pid' in value && 'signal' in value)
-    return { exitCode: fields['status'], signal };
+  if (has('status', 'pid', 'signal')) return { exitCode: fields['status'], signal };
   // node-ssh and shelljs
-  if ('code' in value && 'stdout' in value && 'stderr' in value)
-    return { exitCode: fields['code'], signal };
+  if (has('code', 'stdout', 'stderr')) return { exitCode: fields['code'], signal };
 
   return Array.isArray(value) ? readExitEvent(value) : undefined;
 }
