@@ -74,13 +74,14 @@ export function commandsFor({ flags }: Pick<Call, 'flags'>, namespace?: string) 
     deselect: (nodes: Words) =>
       kubectl('label', 'node', ...firstNodes(nodes), `${marks.selected}-`),
     describe: (nodes: Words) => kubectl('describe', 'node', ...firstNodes(nodes)),
-    readOnHost: (files: Words) => shellCommand('sudo', ...printFiles, ...files),
+    readOnHost: (files: Words) => continuedLines(`sudo ${printFiles}`, ...files),
     // The pod of `kubectl debug` has the host's files below /host.
     readThroughPod: (node: string, files: Words) =>
-      [
+      continuedLines(
         kubectl('debug', `node/${node}`, '--attach', '--image=busybox', '--profile=general'),
-        shellCommand('--', ...printFiles, ...files.map((file) => `/host${file}`)),
-      ].join(' '),
+        `-- ${printFiles}`,
+        ...files.map((file) => `/host${file}`),
+      ),
     pods: (podNamespace: string) => kubectl('get', 'pods', '-n', podNamespace),
     // Both change the cordon's owner first. Otherwise a controller could remove the new cordon, or
     // lose a cordon that it sets right after the uncordon.
@@ -110,7 +111,10 @@ export function commandsFor({ flags }: Pick<Call, 'flags'>, namespace?: string) 
 }
 
 /** Prints whole files, each of several below its name. */
-const printFiles = ['tail', '-n', '+1'];
+const printFiles = 'tail -n +1';
+
+/** Spreads a command that is too long for a terminal over several lines. */
+const continuedLines = (...parts: Words): Words => parts.join(' \\\n  ').split('\n');
 
 /**
  * After ten requests, kubectl sends only five a second. Several short commands therefore finish

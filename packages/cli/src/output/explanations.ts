@@ -176,9 +176,9 @@ function commandLogLines(pool: ReportedPool, report: NodeReport): Lines {
   const { readOnHost, readThroughPod } = pool.advice.commands;
   return [
     'to read what its commands have printed, run this on the host:',
-    `  ${readOnHost(files)}`,
+    ...indent(readOnHost(files)),
     'or this, and then delete the pod that it creates, whose log has that output:',
-    `  ${readThroughPod(report.node, files)}`,
+    ...indent(readThroughPod(report.node, files)),
   ];
 }
 

@@ -247,7 +247,8 @@ describe("explain names the logs with the output of a pool's commands", () => {
     ['a node that only waits', plainNode('n', packages, 'outdated'), []],
   ])('for %s', async (_, node, logs) => {
     const { stdout } = await fromFiles('explain n', [packages, workers, node]);
-    const logsIn = (command: RegExp) => command.exec(stdout)?.[0].match(/[\w-]+\.log/g) ?? [];
+    const joined = stdout.replaceAll(/\\\n +/g, '');
+    const logsIn = (command: RegExp) => command.exec(joined)?.[0].match(/[\w-]+\.log/g) ?? [];
     expect([logsIn(/sudo tail .*/), logsIn(/kubectl debug node\/n .*/)]).toEqual([logs, logs]);
   });
 });

@@ -166,7 +166,7 @@ async function* readOutput(stage: Stage, node: string, output: string): AsyncIte
     [false, false],
   );
 
-  const explanation = await plugin(stage, 'explain', node);
+  const explanation = (await plugin(stage, 'explain', node)).replaceAll(/\\\n +/g, '');
   const wordsAfter = (program: string): readonly string[] =>
     new RegExp(`^ +${program} (.*)`, 'm').exec(explanation)?.[1]?.split(' ') ?? [];
 
