@@ -563,23 +563,26 @@ it('a new target fails too while the call for the last one hangs, and a warning 
 });
 
 it('an error of the rollout is thrown once the running update has ended and is recorded', async () => {
-  let target = 'v2';
+  let isBroken = false;
   let live: Check | undefined;
   const replica = await start('one', {
-    target: () => target,
+    target: () => {
+      if (isBroken) throw new Error('the file is missing');
+      return 'v2';
+    },
     onWatching: (checks) => {
       live = checks.live;
     },
   });
   await flashing();
-  target = '';
+  isBroken = true;
   await pass(14);
   expect(live!()).toBeUndefined();
   await until(() => replica.error);
   expect([summary(), phase(), String(replica.error)]).toEqual([
     ['one v2 finished'],
     'Succeeded',
-    expect.stringContaining('"target" must be'),
+    'Error: the file is missing',
   ]);
   expect(replica.warnings).toEqual([
     expect.stringContaining('the rollout ends once its running updates have'),

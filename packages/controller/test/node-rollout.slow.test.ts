@@ -355,9 +355,13 @@ it('writes to no node while the record cannot be stored', async () => {
     effect: { type: 'error', code: 500 },
   });
   const before = nodes();
+  let tries = 0;
+  cluster.onRequest(({ verb, resource }) => {
+    if (verb === 'create' && resource === 'leases') tries += 1;
+  });
   const rollout = start();
-  await until(() => rollout.warnings.length > 1);
-  expect(nodes()).toEqual(before);
+  await until(() => tries > 2);
+  expect([nodes(), rollout.warnings.length]).toEqual([before, 1]);
   clear();
   await until(() => updates.length > 0);
 });
