@@ -757,10 +757,15 @@ describe('replicas with different targets', () => {
   });
 
   it('back off while the question is refused', async () => {
-    const { older } = await settled();
+    await settled();
     refuseWrites('old');
-    await until(() => older.warnings.length > 100, 5);
-    expect(older.warnings.length).toBeLessThan(50);
+    let tries = 0;
+    cluster.onRequest(({ verb, userAgent }) => {
+      if (verb === 'patch' && userAgent?.startsWith('old')) tries += 1;
+    });
+    await until(() => tries > 100, 5);
+    expect(tries).toBeGreaterThan(1);
+    expect(tries).toBeLessThan(50);
   });
 
   it('do not delay a rollback after both have stopped', async () => {
