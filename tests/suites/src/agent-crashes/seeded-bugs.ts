@@ -28,8 +28,8 @@ export const seededBugs: readonly SeededBug[] = [
   {
     name: 'command-runs-twice',
     file: 'adapters/command-runner.ts',
-    replace: 'if (trace?.result !== undefined)',
-    by: 'if (trace?.result !== undefined) return {};\nif (false)',
+    replace: 'if (trace?.result === undefined)',
+    by: 'if (trace?.result !== undefined) return {};\nif (trace?.result === undefined)',
     caughtBy: 'system/kill/after:command:begin:1.1.0:1',
     problem: /ran again although its end was known/,
   },
