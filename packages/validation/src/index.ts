@@ -63,14 +63,17 @@ export type {
 } from './planning/path-types.js';
 export { nextMaintenance, type MaintainedVersion } from './planning/maintenance.js';
 export type { MaintenanceUpdate } from './planning/maintenance-forecast.js';
+export type { Obstacle } from './planning/obstacles.js';
 export { cloudProfileImpact } from './impact/cloud-profile-impact.js';
 export type {
   CloudProfileChange,
   CloudProfileImpact,
+  ControlPlaneOutlook,
   ForcedUpdate,
   Outlook,
   PoolOutlook,
   UnansweredShoot,
+  UncheckedPart,
 } from './impact/impact-types.js';
 
 // Prepare the input

@@ -13,20 +13,30 @@ import { checkStructure, kindError } from '../rules/structure.js';
 import type { CloudProfileChange } from './impact-types.js';
 import { Forecaster } from './outlook.js';
 
-/** How a change concerns the Shoots that name one profile. */
+/** The profile of some Shoots before and after the change. */
+export interface Forecasters {
+  readonly before: Forecaster;
+  readonly after: Forecaster;
+}
+
+/** How a change concerns a Shoot. */
 export type Concern =
   | { readonly kind: 'none' }
   | { readonly kind: 'unknown'; readonly errors: readonly FieldError[] }
-  | { readonly kind: 'affected'; readonly before: Forecaster; readonly after: Forecaster };
+  /** It names the changed profile. */
+  | { readonly kind: 'direct' }
+  /** It names this NamespacedCloudProfile, whose parent changes. */
+  | { readonly kind: 'child'; readonly profile: unknown };
 
 const none: Concern = { kind: 'none' };
 
-/** Each profile is merged and read when the first Shoot names it. */
 export class AffectedProfiles {
   /** The NamespacedCloudProfiles that have the changed profile as their parent, or may have. */
   readonly children: readonly unknown[];
   private readonly byNamespace: ReadonlyMap<string, readonly unknown[]>;
+  private readonly oldByName: ReadonlyMap<string, unknown>;
   private readonly concerns = new Map<unknown, Concern>();
+  private changedProfile: Forecasters | undefined;
 
   constructor(
     private readonly change: CloudProfileChange,
@@ -34,6 +44,7 @@ export class AffectedProfiles {
   ) {
     const profiles = [...(change.namespacedProfiles ?? [])];
     this.byNamespace = groupBy(profiles, (profile) => metadataOf(profile, 'namespace'));
+    this.oldByName = indexByName(change.oldNamespacedProfiles);
     this.children = profiles.filter((profile) => this.mayBeChild(profile));
   }
 
@@ -41,14 +52,30 @@ export class AffectedProfiles {
     const { cloudProfile } = this.change;
     const reference = profileNamedBy(shoot);
     if (reference.name === '') return { kind: 'unknown', errors: profileErrors(shoot, undefined) };
-    if (searchList([cloudProfile], reference)) {
-      return remember(this.concerns, cloudProfile, () => this.readChangedProfile());
-    }
+    if (searchList([cloudProfile], reference)) return { kind: 'direct' };
     if (reference.kind === 'CloudProfile' || isNamespacedProfile(cloudProfile)) return none;
 
     const profile = searchList(this.listCandidates(reference.namespace), reference);
     if (profile === undefined) return { kind: 'unknown', errors: profileErrors(shoot, undefined) };
-    return remember(this.concerns, profile, () => this.readNamespacedProfile(profile));
+    return remember(this.concerns, profile, () => this.checkChild(profile));
+  }
+
+  readChangedProfile(): Forecasters {
+    const { old, cloudProfile, parent, oldParent = parent } = this.change;
+    this.changedProfile ??= isNamespacedProfile(cloudProfile)
+      ? this.compare(applyOverrides(oldParent, old), applyOverrides(parent, cloudProfile))
+      : this.compare(toPlain(old), toPlain(cloudProfile));
+    return this.changedProfile;
+  }
+
+  /**
+   * Merges a child with both forms of its parent. Its status does not count, because that has the
+   * old parent. The result is as large as the parent, so it is not kept.
+   */
+  readChild(profile: unknown): Forecasters {
+    const { old, cloudProfile } = this.change;
+    const oldProfile = this.oldByName.get(fullNameOf(profile)) ?? profile;
+    return this.compare(applyOverrides(old, oldProfile), applyOverrides(cloudProfile, profile));
   }
 
   private listCandidates(namespace: string): readonly unknown[] {
@@ -63,33 +90,28 @@ export class AffectedProfiles {
     return name === '' || name === metadataOf(cloudProfile, 'name');
   }
 
-  private readChangedProfile(): Concern {
-    const { old, cloudProfile, parent, oldParent = parent } = this.change;
-    if (!isNamespacedProfile(cloudProfile)) return this.compare(old, cloudProfile);
-    return this.compare(applyOverrides(oldParent, old), applyOverrides(parent, cloudProfile));
-  }
-
-  /** Its status does not count, because that has been merged with the old parent. */
-  private readNamespacedProfile(profile: unknown): Concern {
+  private checkChild(profile: unknown): Concern {
     if (!this.mayBeChild(profile)) return none;
     const problem = whyUnreadable(profile);
-    if (problem !== undefined) {
-      const expected = `a profile that can be read, but it has an error at ${problem}`;
-      return { kind: 'unknown', errors: [kindError('spec.cloudProfile', expected)] };
-    }
+    if (problem === undefined) return { kind: 'child', profile };
 
-    const { old, cloudProfile } = this.change;
-    return this.compare(applyOverrides(old, profile), applyOverrides(cloudProfile, profile));
+    const expected = `a profile that can be read, but it has an error at ${problem}`;
+    return { kind: 'unknown', errors: [kindError('spec.cloudProfile', expected)] };
   }
 
-  private compare(before: unknown, after: unknown): Concern {
+  private compare(before: unknown, after: unknown): Forecasters {
     return {
-      kind: 'affected',
-      before: new Forecaster(toPlain(before) as CloudProfile, this.time),
-      after: new Forecaster(toPlain(after) as CloudProfile, this.time),
+      before: new Forecaster(before as CloudProfile, this.time),
+      after: new Forecaster(after as CloudProfile, this.time),
     };
   }
 }
+
+export const fullNameOf = (object: unknown): string =>
+  `${metadataOf(object, 'namespace')}/${metadataOf(object, 'name')}`;
+
+export const indexByName = (objects: Iterable<unknown> = []): ReadonlyMap<string, unknown> =>
+  new Map(Array.from(objects, (object) => [fullNameOf(object), object]));
 
 /** Names the first error in the structure of a NamespacedCloudProfile, if it has one. */
 export function whyUnreadable(profile: unknown): string | undefined {

@@ -1,24 +1,23 @@
 // Checks the arguments of `cloudProfileImpact`, and the changed profile by itself.
 import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
 import { requireKnownKeys, requireOptions } from '@gardener-inplace/api/internal';
+import { memberAt } from '../model/input.js';
 import { runRules, type FieldError } from '../rule.js';
 import { checkKinds, checkStoredObject, isNamespacedProfile } from '../rules/kinds.js';
 import { namedParent } from '../rules/shoot/named-profile.js';
 import { checkStructure, type StructureKind } from '../rules/structure.js';
 import { validateCloudProfile, validateNamespacedCloudProfile } from '../validate.js';
 import type { JudgeShootOptions } from '../verdict/request.js';
-import type { CloudProfileChange } from './impact-types.js';
+import type { CloudProfileChange, UncheckedPart } from './impact-types.js';
 
 /** @throws TypeError for a caller's mistake. */
 export function requireValidChange(change: CloudProfileChange): void {
   requireOptions('cloudProfileImpact', change, [], ['old', 'cloudProfile', 'shoots']);
-  requireKnownKeys(
-    change,
-    ['old', 'cloudProfile', 'parent', 'oldParent', 'namespacedProfiles', 'shoots'],
-    'key',
-  );
+  const lists = ['namespacedProfiles', 'oldNamespacedProfiles', 'oldShoots'] as const;
+  const keys = ['old', 'cloudProfile', 'parent', 'oldParent', 'shoots', ...lists];
+  requireKnownKeys(change, keys, 'key');
   requireList('shoots', change.shoots);
-  requireList('namespacedProfiles', change.namespacedProfiles ?? []);
+  for (const name of lists) requireList(name, change[name] ?? []);
 }
 
 function requireList(name: string, value: unknown): void {
@@ -82,6 +81,15 @@ export function validateChange(
     parent: change.parent as CloudProfile,
   };
   return [...typos, ...validateNamespacedCloudProfile(request, options)];
+}
+
+/** Names the parts of the profile that `validateChange` leaves to others. */
+export function listUnchecked({ old, cloudProfile }: CloudProfileChange): readonly UncheckedPart[] {
+  const configs = [old, cloudProfile].map((each) => memberAt(each, 'spec', 'providerConfig'));
+  if (configs.every((config) => config === undefined)) return [];
+  const detail =
+    "The profile's providerConfig. The provider's webhook refuses a version that has no image there.";
+  return [{ code: 'providerConfig', detail }];
 }
 
 /** A field that the stored profile has too, in any entry, comes from a newer Gardener. */

@@ -1,5 +1,6 @@
 // The types of what `cloudProfileImpact` takes and returns.
 import type { MaintenanceUpdate } from '../planning/maintenance-forecast.js';
+import type { Obstacle } from '../planning/obstacles.js';
 import type { PathReason, PoolVersions, UpdateStep } from '../planning/path-types.js';
 import type { FieldError } from '../rule.js';
 
@@ -15,11 +16,18 @@ export interface CloudProfileChange {
   readonly oldParent?: unknown;
   /** The NamespacedCloudProfiles of all projects. Default: none. */
   readonly namespacedProfiles?: Iterable<unknown> | undefined;
+  /** The earlier form of those that change at the same time. Default: none does. */
+  readonly oldNamespacedProfiles?: Iterable<unknown> | undefined;
   /**
    * The Shoots of all projects. Those of other profiles and those in deletion are skipped. They are
    * read once and in order, so a generator can report the progress.
    */
   readonly shoots: Iterable<unknown>;
+  /**
+   * The earlier form of the Shoots that change at the same time, with the same namespace and name.
+   * A pool's `before` is then that of its earlier form. Default: none does.
+   */
+  readonly oldShoots?: Iterable<unknown> | undefined;
 }
 
 /** What a change of a profile does to a landscape. */
@@ -33,8 +41,20 @@ export interface CloudProfileImpact {
   readonly errors: readonly FieldError[];
   /** Every pool of the Shoots that use the profile. Empty if the profile itself is unreadable. */
   readonly pools: readonly PoolOutlook[];
+  /** The control planes whose Kubernetes version no pool follows, as in a workerless Shoot. */
+  readonly controlPlanes: readonly ControlPlaneOutlook[];
   /** The Shoots that may use the profile, but have no entries in `pools`. */
   readonly unanswered: readonly UnansweredShoot[];
+  /** What `allowed` does not cover. */
+  readonly unchecked: readonly UncheckedPart[];
+}
+
+/** Something that an answer has not looked at. */
+export interface UncheckedPart {
+  /** For programs, such as `providerConfig`. */
+  readonly code: string;
+  /** What it is, and why it is left out. */
+  readonly detail: string;
 }
 
 /** A malformed Shoot, or one whose NamespacedCloudProfile is missing or malformed. */
@@ -49,22 +69,42 @@ export interface UnansweredShoot {
   readonly errors: readonly FieldError[];
 }
 
-/** One pool, the versions that it runs, and its future by the new profile. */
-export interface PoolOutlook extends PoolVersions, Outlook {
+/** A control plane, and what the change does to its Kubernetes version. */
+export interface ControlPlaneOutlook extends Pick<Outlook, 'forced'> {
   /** The Shoot's namespace. Empty if it has none. */
   readonly namespace: string;
   /** The Shoot's name. */
   readonly shoot: string;
-  /** The pool's name. */
-  readonly pool: string;
-  /** Its future by the old profile. */
-  readonly before: Outlook;
+  /** The version that runs today. */
+  readonly kubernetes: string;
+  /**
+   * Set if the Shoot is a manifest that leaves a version open. That version is then the one which
+   * the old profile would give a new Shoot, and the whole outlook rests on this guess.
+   */
+  readonly isAssumed?: true;
+  /**
+   * Every update that the change causes, automatic or forced, in the order of time. By the old
+   * profile, it would not happen, or on another day, or with another result.
+   */
+  readonly updates: readonly ForcedUpdate[];
   /**
    * What this change makes worse. `stranded`: the pool was not stranded before. `moreSteps`: it
    * needs several updates, and more than before. `forced`: maintenance forces a further update.
-   * `sooner`: it forces one earlier. `fails`: it ends in a failure, and did not before.
+   * `sooner`: it forces one earlier. `fails`: it fails at a time when it did not fail before.
    */
   readonly worse: readonly ('stranded' | 'moreSteps' | 'forced' | 'sooner' | 'fails')[];
+}
+
+/** One pool, the versions that it runs, and its future by the new profile. */
+export interface PoolOutlook extends ControlPlaneOutlook, PoolVersions, Outlook {
+  /** The pool's name. */
+  readonly pool: string;
+  /** Such as `ManualInPlaceUpdate`, whose nodes are drained only when their owner selects them. */
+  readonly updateStrategy: string;
+  /** How many nodes it has at least and at most. */
+  readonly size: { readonly minimum: number; readonly maximum: number };
+  /** Its future by the old profile. */
+  readonly before: Outlook;
 }
 
 /** The future of a pool by one profile. */
@@ -72,7 +112,7 @@ export interface Outlook {
   /**
    * How an in-place pool gets to `newest`: it is there, by one update, by several, or not at all.
    * A `busy` pool gets there once its running update or another operation has ended. Absent for a
-   * pool that is rolled, as are `newest`, `steps` and `reasons`.
+   * pool that is rolled or has no image version, as are `newest`, `steps` and `reasons`.
    */
   readonly reach?: 'current' | 'direct' | 'steps' | 'stranded' | 'busy';
   /** The newest version of the pool's image that is neither expired nor a preview, if any. */
@@ -81,6 +121,8 @@ export interface Outlook {
   readonly steps?: readonly UpdateStep[];
   /** Why the pool is stranded or busy. Otherwise empty. */
   readonly reasons?: readonly Omit<PathReason, 'step'>[];
+  /** What keeps a stranded pool from going straight to `newest`. Absent for other pools. */
+  readonly obstacles?: readonly Obstacle[];
   /**
    * The updates that maintenance will force, in the order of time. An automatic update is listed
    * only if a forced one follows it. Each update, and one that is running today, is assumed to have
@@ -89,7 +131,7 @@ export interface Outlook {
   readonly forced: readonly ForcedUpdate[];
 }
 
-/** One update of a pool in a maintenance window. */
+/** One update in a maintenance window. Its `reason` says whether it is forced or automatic. */
 export interface ForcedUpdate extends Omit<MaintenanceUpdate, 'drains'> {
   /** Which of the pool's versions is updated. */
   readonly changes: 'kubernetes' | 'image';

@@ -6,6 +6,7 @@ import { membersOf } from '../model/input.js';
 import { remember } from '../model/remember.js';
 import type { Pool, ShootView } from '../model/shoot.js';
 import { isHigherVersion } from '../planning/maintenance-choice.js';
+import { findMisfits } from '../planning/obstacles.js';
 import type { PathPools } from '../planning/path-pools.js';
 import { classifyImage, type PathContext, type Violation } from '../planning/path-rules.js';
 import { createShootPools, type PathShoot } from '../planning/path-shoot-pools.js';
@@ -77,7 +78,15 @@ export class ReachFinder {
     if (path.possible) {
       return describePath(path.steps, newest, pools.judge(current, path.steps[0]!));
     }
-    return { reach: 'stranded', newest, steps: [], reasons: path.reasons.map(withoutStep) };
+    const reasons = path.reasons.map(withoutStep);
+    return { reach: 'stranded', newest, steps: [], reasons, ...this.findObstacles(pool, newest) };
+  }
+
+  private findObstacles(pool: Pool, newest: string): Pick<Reach, 'obstacles'> {
+    const { name = '', version = '' } = pool.image ?? {};
+    const offer = this.profile.catalog.find(name, newest);
+    if (offer === undefined || !isHigherVersion(newest, version)) return {};
+    return { obstacles: findMisfits(offer, pool, this.profile.machineTypes) };
   }
 
   /**

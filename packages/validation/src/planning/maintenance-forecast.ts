@@ -12,6 +12,7 @@ import {
   type MaintenanceResult,
 } from './maintenance-run.js';
 import { findNextWindow, type Window } from './maintenance-window.js';
+import type { Obstacle } from './obstacles.js';
 
 /** What maintenance does to one version. */
 export interface MaintenanceUpdate {
@@ -27,6 +28,8 @@ export interface MaintenanceUpdate {
    * change, so none of them happens.
    */
   readonly blockedBy: readonly FieldError[];
+  /** Why no version qualifies, and what to change in the profile. Absent if `to` is set. */
+  readonly obstacles?: readonly Obstacle[];
   /**
    * Set for a new image or Kubernetes minor of a pool, which drains its nodes. A patch only
    * restarts the kubelets.
@@ -91,6 +94,7 @@ export function forecastVersions(today: MaintenanceInput): readonly Forecast[] {
         to: choice.to,
         window,
         blockedBy: result.blockedBy,
+        ...(choice.obstacles && { obstacles: choice.obstacles }),
         ...(drains && { drains }),
         from,
         isBeyondPatch,

@@ -16,7 +16,8 @@ import {
   refusesOperation,
   withMaintenanceOperations,
 } from './maintenance-operations.js';
-import type { VersionChooser } from './maintenance-versions.js';
+import type { ExplainedChoice, VersionChooser } from './maintenance-versions.js';
+import { lackOfMachineType } from './obstacles.js';
 
 /** A Shoot and its CloudProfile at some point in time. */
 export interface MaintenanceInput extends Pick<StoredUpdateOptions, 'isSound'> {
@@ -34,7 +35,7 @@ export interface MaintenanceResult {
    * The choice for the control plane, followed by the choices for Kubernetes and for the image of
    * each pool. An entry is undefined if that version stays.
    */
-  readonly choices: readonly (Choice | undefined)[];
+  readonly choices: readonly (ExplainedChoice | undefined)[];
   /** Why the API server refuses the new versions. Empty unless the outcome is `blocked`. */
   readonly blockedBy: readonly FieldError[];
   /** The Shoot as the next run finds it. */
@@ -64,12 +65,13 @@ export function runMaintenance(input: MaintenanceInput): MaintenanceResult {
   return { outcome: isRefused ? 'blocked' : 'updated', choices, blockedBy: errors, nextShoot };
 }
 
-function chooseVersions({ shoot, chooser, time }: MaintenanceInput): MaintenanceResult['choices'] {
+function chooseVersions(input: MaintenanceInput): MaintenanceResult['choices'] {
+  const { shoot, chooser, time } = input;
   // A setting that the section `autoUpdate` omits is off for Kubernetes, and on for images.
   const autoUpdate = memberAt(shoot.spec, 'maintenance', 'autoUpdate');
   const updatesKubernetes = memberAt(autoUpdate, 'kubernetesVersion') === true;
   const updatesImages = memberAt(autoUpdate, 'machineImageVersion') !== false;
-  const maintainsImages = !isUnmanaged(shoot);
+  const images = chooseImages(input, updatesImages);
 
   const controlPlane = chooser.chooseKubernetes(shoot.version, updatesKubernetes, time);
   const choices = [controlPlane];
@@ -80,18 +82,37 @@ function chooseVersions({ shoot, chooser, time }: MaintenanceInput): Maintenance
       const choice = chooser.chooseKubernetes(pool.version, updatesKubernetes, time);
       kubernetes = limitToControlPlane(pool.version, choice, controlPlane?.to ?? shoot.version);
     }
-    const image = maintainsImages ? chooser.chooseImage(pool, updatesImages, time) : undefined;
-    choices.push(kubernetes, image);
+    choices.push(kubernetes, images[pool.index]);
   }
   return choices;
+}
+
+/** Returns a choice for each pool, or none if Gardener does not manage the machines. */
+function chooseImages(
+  { shoot, chooser, time }: MaintenanceInput,
+  autoUpdate: boolean,
+): MaintenanceResult['choices'] {
+  if (isUnmanaged(shoot)) return [];
+
+  // An excerpt of a profile may list no machine types, and then lacks none.
+  const { machineTypes } = chooser.profile;
+  const retired = shoot.pools.find(
+    ({ machineType }) => machineTypes.areListed && !machineTypes.find(machineType),
+  );
+  return shoot.pools.map((pool) => {
+    if (retired === undefined || pool.index < retired.index) {
+      return chooser.chooseImage(pool, autoUpdate, time);
+    }
+    return { reason: 'notOffered', to: undefined, obstacles: [lackOfMachineType(retired)] };
+  });
 }
 
 /** A pool's own Kubernetes version must not exceed that of the control plane. */
 function limitToControlPlane(
   version: string,
-  choice: Choice | undefined,
+  choice: ExplainedChoice | undefined,
   controlPlaneVersion: string,
-): Choice | undefined {
+): ExplainedChoice | undefined {
   if (choice?.to === undefined || !isHigherVersion(choice.to, controlPlaneVersion)) return choice;
   return version === controlPlaneVersion ? undefined : { ...choice, to: controlPlaneVersion };
 }

@@ -16,14 +16,20 @@ import {
   type Candidate,
   type Choice,
 } from './maintenance-choice.js';
+import { explainDeadEnd, findMisfits, type Obstacle } from './obstacles.js';
 import { fitsMachine, PoolKeys } from './pool-keys.js';
+
+export interface ExplainedChoice extends Choice {
+  /** Why no version qualifies. Absent if one does. */
+  readonly obstacles?: readonly Obstacle[];
+}
 
 /** The time between two dates of the profile, in which no version changes its stage. */
 interface Period {
   readonly kubernetes: readonly Candidate[];
   /** The image versions that fit a node, by its key. */
   readonly images: Map<string, readonly Candidate<ImageVersion>[]>;
-  readonly choices: Map<string, Choice | undefined>;
+  readonly choices: Map<string, ExplainedChoice | undefined>;
 }
 
 /** Makes each choice once for a period, and shares it among all equal pools. */
@@ -67,28 +73,49 @@ export class VersionChooser {
     return occasion === Infinity ? undefined : occasion;
   }
 
-  chooseKubernetes(version: string, autoUpdate: boolean, time: number): Choice | undefined {
+  chooseKubernetes(
+    version: string,
+    autoUpdate: boolean,
+    time: number,
+  ): ExplainedChoice | undefined {
     if (this.profile.catalog.kubernetes.length === 0) return undefined;
-    const { choices, kubernetes } = this.periodAt(time);
-    return remember(choices, `${autoUpdate} ${version}`, () =>
-      chooseVersion(version, kubernetes, { strategy: 'kubernetes', autoUpdate }),
-    );
+    const { choices, kubernetes: candidates } = this.periodAt(time);
+    return remember(choices, `${autoUpdate} ${version}`, () => {
+      const strategy = 'kubernetes';
+      const choice = chooseVersion(version, candidates, { strategy, autoUpdate });
+      if (choice === undefined || choice.to !== undefined) return choice;
+
+      const deadEnd = { name: 'Kubernetes', version, strategy, candidates, misfitsOf: () => [] };
+      return { ...choice, obstacles: explainDeadEnd(deadEnd) };
+    });
   }
 
-  chooseImage(pool: Pool, autoUpdate: boolean, time: number): Choice | undefined {
+  /** The profile must have the pool's machine type. */
+  chooseImage(pool: Pool, autoUpdate: boolean, time: number): ExplainedChoice | undefined {
+    const { catalog, machineTypes } = this.profile;
     const { choices, images } = this.periodAt(time);
-    const { name, version = '' } = pool.image ?? {};
+    const { name = '', version = '' } = pool.image ?? {};
     const nodeKey = this.keys.nodeKeyOf(pool);
 
     return remember(choices, `${autoUpdate} ${version} ${pool.isInPlace} ${nodeKey}`, () => {
-      const image = this.profile.catalog.images.find((each) => each.name === name);
+      const image = catalog.images.find((each) => each.name === name);
+      const { versions = [], updateStrategy: strategy = 'major' } = image ?? {};
       const offers = remember(this.offersByNode, nodeKey, () =>
-        (image?.versions ?? []).filter((offer) => fitsNode(offer, pool, this.profile.machineTypes)),
+        versions.filter((offer) => fitsNode(offer, pool, machineTypes)),
       );
       const candidates = remember(images, nodeKey, () => listCandidates(offers, time));
       const fitting = candidates.filter(({ offer }) => fitsStrategy(offer, pool));
-      const strategy = image?.updateStrategy ?? 'major';
-      return chooseVersion(version, fitting, { strategy, autoUpdate });
+      const choice = chooseVersion(version, fitting, { strategy, autoUpdate });
+      if (choice === undefined || choice.to !== undefined) return choice;
+
+      const obstacles = explainDeadEnd({
+        name,
+        version,
+        strategy,
+        candidates: listCandidates(versions, time),
+        misfitsOf: (offer) => findMisfits(offer, pool, machineTypes),
+      });
+      return { ...choice, obstacles };
     });
   }
 
@@ -114,11 +141,8 @@ const endOf = (offer: Expirable | undefined): number => parseInstant(offer?.expi
 export const fitsPool = (offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean =>
   fitsNode(offer, pool, machineTypes) && fitsStrategy(offer, pool);
 
-function fitsNode(offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean {
-  // An excerpt of a profile may list no machine types, and then rules out no image.
-  if (machineTypes.areListed && !machineTypes.find(pool.machineType)) return false;
-  return fitsMachine(offer, pool, machineTypes) && runsKubelet(offer, pool.version);
-}
+const fitsNode = (offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean =>
+  fitsMachine(offer, pool, machineTypes) && runsKubelet(offer, pool.version);
 
 function fitsStrategy(offer: ImageVersion, pool: Pool): boolean {
   if (!pool.isInPlace) return true;

@@ -130,8 +130,8 @@ function selectNextUpdates(allUpdates: readonly ForecastUpdate[]): readonly Fore
 }
 
 function toMaintenanceUpdate(update: ForecastUpdate): MaintenanceUpdate {
-  const { reason, to, window, blockedBy, drains } = update;
-  return { reason, to, window, blockedBy, ...(drains && { drains }) };
+  const { from: _from, isBeyondPatch: _isBeyondPatch, followsAtOnce: _follows, ...rest } = update;
+  return rest;
 }
 
 /** For the image of an in-place pool, looks for a newer version that the pool cannot reach. */

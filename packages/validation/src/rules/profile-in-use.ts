@@ -3,7 +3,7 @@
 import { parseVersion } from '@gardener-inplace/api';
 import { readImageCatalog } from '../model/cloud-profile.js';
 import { entriesOf, memberAt, membersOf, textsOf } from '../model/input.js';
-import type { ShootView } from '../model/shoot.js';
+import { isUnmanaged, type ShootView } from '../model/shoot.js';
 import type { Withdrawal } from '../model/withdrawal.js';
 import { fieldPath, forbidden, required, type Params, type Rule } from '../rule.js';
 import { withinNodeLimit } from './shoot/placement.js';
@@ -100,12 +100,16 @@ export const versionsKnown: Rule<ShootView> = {
   id: 'PROFILE-04',
   sentence: 'A Shoot gets a forecast only if its versions are known.',
   condition: 'Required at each Kubernetes or image version that is missing or not a version.',
+  exceptions: 'The images of a self-hosted Shoot on machines that Gardener does not manage.',
   source: 'this project; an API server stores no such Shoot',
   messages: { 'PROFILE-04': 'must be a version; pass the Shoot as the garden stores it' },
   check: (shoot) => {
+    const needsImage = !isUnmanaged(shoot);
     const fields = shoot.pools.flatMap(({ path, pinnedVersion, image }) => [
       { path: path.child('kubernetes', 'version'), version: pinnedVersion },
-      { path: path.child('machine', 'image', 'version'), version: image?.version ?? '' },
+      ...(needsImage
+        ? [{ path: path.child('machine', 'image', 'version'), version: image?.version ?? '' }]
+        : []),
     ]);
     return [{ path: fieldPath('spec', 'kubernetes', 'version'), version: shoot.version }, ...fields]
       .filter(({ version }) => version !== undefined && !parseVersion(version).ok)

@@ -1,5 +1,5 @@
 // Builders for a profile named `metal`, its Shoots, and the profiles of projects.
-import { cloudProfileImpact, type CloudProfileChange } from '../../src/index.js';
+import { cloudProfileImpact, type CloudProfileChange, type ForcedUpdate } from '../../src/index.js';
 
 export const now = '2027-01-05T12:00:00Z';
 export const past = { expirationDate: '2026-12-01T00:00:00Z' };
@@ -74,3 +74,8 @@ export const updating = (pool: string) => ({
 
 export const impactOf = (change: Omit<CloudProfileChange, 'old'> & { readonly old?: unknown }) =>
   cloudProfileImpact({ old: change.cloudProfile, ...change }, { now });
+
+export const summarize = ({ changes, from, to, window, drains, fails }: ForcedUpdate): string =>
+  [window.begin.slice(5, 13), changes, from, to ?? 'none', drains && 'drains', fails && 'fails']
+    .filter(Boolean)
+    .join(' ');

@@ -1,5 +1,4 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ForcedUpdate } from '../../src/index.js';
 import {
   february,
   imageOf,
@@ -13,6 +12,7 @@ import {
   profileOf,
   rolled,
   shootOf,
+  summarize,
   updating,
   usingOwnProfile,
 } from './landscape.js';
@@ -160,8 +160,11 @@ describe('how an in-place pool reaches the newest image', () => {
         pool: 'a',
         kubernetes: '1.34.2',
         image: { name: 'os', version: '1.0.0' },
+        updateStrategy: 'AutoRollingUpdate',
+        size: { minimum: 2, maximum: 2 },
         forced: [],
         before: { forced: [] },
+        updates: [],
         worse: [],
       },
     ]);
@@ -192,11 +195,6 @@ describe('how an in-place pool reaches the newest image', () => {
     expect(pools.flatMap(({ reach }) => reach ?? [])).toEqual(['stranded', 'steps', 'stranded']);
   });
 });
-
-const summarize = ({ changes, from, to, window, drains, fails }: ForcedUpdate): string =>
-  [window.begin.slice(5, 13), changes, from, to ?? 'none', drains && 'drains', fails && 'fails']
-    .filter(Boolean)
-    .join(' ');
 
 describe('the updates that maintenance forces', () => {
   const expiring = { ...one, ...february };
