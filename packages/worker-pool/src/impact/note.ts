@@ -6,7 +6,7 @@ export interface ImpactNote {
   /**
    * The list may grow.
    *
-   * - `neverFinishes`: gardener-node-agent never finishes this update.
+   * - `neverFinishes`: gardener-node-agent never finishes this update, or never gets to start it.
    * - `deletesMachines`: the in-place update replaces machines, because the pool has `maxSurge`.
    * - `evictsPods`: the pool gets a `NoExecute` taint.
    * - `unknown`: the effect was not checked.

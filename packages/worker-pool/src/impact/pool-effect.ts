@@ -16,6 +16,7 @@ import { sameValueNotes } from './same-values.js';
 import { shrinkingChanges, surgeNotes } from './shrinking.js';
 import type { ImpactTiming } from './timing.js';
 import { trigger, type Trigger } from './trigger.js';
+import { assessUnmanagedUpdate, unmanagedRemovalNote } from './unmanaged-machines.js';
 
 /**
  * What happens to a pool. `undecided` if a version, time or quantity can't be parsed for its hash.
@@ -32,7 +33,10 @@ export type PoolFate =
 /** What happens to the nodes of one pool. */
 export interface PoolEffect {
   readonly fate: PoolFate;
-  /** Why the nodes are replaced or updated. */
+  /**
+   * Why the nodes are replaced or updated. An `untouched` pool has triggers only on the unmanaged
+   * machines of a self-hosted Shoot, and `notes` then says why no update is rolled out.
+   */
   readonly triggers: readonly Trigger[];
   /** Changes of the kubelet that are applied to existing nodes without a drain. */
   readonly atOnce: readonly Trigger[];
@@ -76,11 +80,14 @@ const quiet = { triggers: [], atOnce: [], unreached: [], drains: false } as cons
 export const addedPool: PoolEffect = { ...quiet, fate: 'added' };
 
 /** @internal */
-export const removedPool = (pool: ShootWorker, { hibernation }: ImpactTiming): PoolEffect => ({
-  ...quiet,
-  fate: 'removed',
-  drains: hibernation === undefined && hasMachines(pool),
-});
+export function removedPool(
+  pool: ShootWorker,
+  path: string,
+  { hibernation, isManaged }: Pick<ShootContext, 'hibernation' | 'isManaged'>,
+): PoolEffect {
+  if (!isManaged) return { ...quiet, fate: 'removed', notes: [unmanagedRemovalNote(path)] };
+  return { ...quiet, fate: 'removed', drains: hibernation === undefined && hasMachines(pool) };
+}
 
 /** What is the same for all pools of a change. */
 interface ShootContext extends ImpactTiming {
@@ -153,7 +160,11 @@ export function changedPool(
     ...ofSpec,
     ...operations.flatMap((operation) => (operation.isLater ? [] : operation.triggers)),
   ];
-  const drains = triggers.length > 0 && hasMachines(before.pool);
+  const unmanaged = isManaged
+    ? undefined
+    : assessUnmanagedUpdate(before, after, triggers, cloudProfile);
+  const isRolledOut = unmanaged?.isRolledOut ?? triggers.length > 0;
+  const drains = isRolledOut && hasMachines(before.pool);
 
   const keepsMachines = [before, after].every(({ pool }) => isInPlace(pool.updateStrategy));
   const updatesMachines = drains && isManaged && keepsMachines;
@@ -163,14 +174,17 @@ export function changedPool(
   const surge = updatesMachines ? surgeNotes(after) : [];
   // These two replace machines without a new node config, so the old machines get the change
   // meanwhile.
-  const isAtOnce =
-    sameValues.length > 0 ||
-    firstTriggers.every(({ item }) => item === 'rollout' || item === 'providerData');
-  const shrinks = [...shrinkingChanges(before, after), ...pathsOf(surge)];
+  const keepsNodeConfig = firstTriggers.every(
+    ({ item }) => item === 'rollout' || item === 'providerData',
+  );
+  const isIgnoredByAgent = firstTriggers.every((each) => unmanaged?.ignored.includes(each));
+  const isAtOnce = sameValues.length > 0 || keepsNodeConfig || isIgnoredByAgent;
+  const shrinks = isManaged ? [...shrinkingChanges(before, after), ...pathsOf(surge)] : [];
 
   const named = pathsOf([...ofSpec, ...unreached]);
   const withUpdate = isAtOnce ? [] : pathsOf(ofKubelet).filter((path) => !named.includes(path));
   const notes = [
+    ...(unmanaged?.notes ?? []),
     ...sameValues,
     ...surge,
     ...withUpdate.map((path) => note('other', path, 'is applied with the update')),
@@ -183,7 +197,7 @@ export function changedPool(
     ...operationNotes,
   ];
   return {
-    fate: triggers.length === 0 ? 'untouched' : classifyPool(after.pool),
+    fate: isRolledOut ? classifyPool(after.pool) : 'untouched',
     triggers,
     atOnce: isAtOnce ? ofKubelet : [],
     unreached,

@@ -54,6 +54,24 @@ function mayKeepValue({ item, before = '', after = '' }: Trigger): boolean {
   return match.ok && match.value;
 }
 
+/**
+ * Whether the nodes keep their values despite these triggers. `maybe` if that depends on the memory
+ * of a machine type that is not known. @internal
+ */
+export function keepsValuesOnNodes(
+  before: PlacedPool,
+  after: PlacedPool,
+  triggers: readonly Trigger[],
+  cloudProfile: unknown,
+): 'yes' | 'maybe' | 'no' {
+  if (triggers.length === 0 || !triggers.every(mayKeepValue)) return 'no';
+  const areSame = memoryThresholds(after, cloudProfile).map((each) =>
+    sameContent(valuesOnNode(before, each), valuesOnNode(after, each)),
+  );
+  if (!areSame.includes(true)) return 'no';
+  return areSame.includes(false) ? 'maybe' : 'yes';
+}
+
 const detail =
   "the pool's hash changes, but the values on the nodes do not. gardener-node-agent never reports such an update, so it times out " +
   'after the drain and the pool stays locked. Write out the old value, even if it was inherited, or combine the change with a real update';
@@ -68,13 +86,9 @@ export function sameValueNotes(
   triggers: readonly Trigger[],
   cloudProfile: unknown,
 ): readonly ImpactNote[] {
-  if (triggers.length === 0 || !triggers.every(mayKeepValue)) return [];
-  const areSame = memoryThresholds(after, cloudProfile).map((each) =>
-    sameContent(valuesOnNode(before, each), valuesOnNode(after, each)),
-  );
-  if (!areSame.includes(true)) return [];
-  const condition = areSame.includes(false)
-    ? 'if memoryAvailable is the default of this machine type, '
-    : '';
+  const keepsValues = keepsValuesOnNodes(before, after, triggers, cloudProfile);
+  if (keepsValues === 'no') return [];
+  const condition =
+    keepsValues === 'maybe' ? 'if memoryAvailable is the default of this machine type, ' : '';
   return triggers.map(({ path }) => note('neverFinishes', path, condition + detail));
 }

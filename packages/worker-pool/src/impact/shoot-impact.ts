@@ -77,7 +77,7 @@ export function assessImpact(
     .map(({ pool, path }): PoolImpact => ({
       pool: pool.name,
       path,
-      ...removedPool(pool, timing),
+      ...removedPool(pool, path, { ...timing, isManaged: hasWorker(old ?? shoot) }),
       blockedBy: [],
     }));
   return { pools: [...pools, ...removed], allowed: errors.length === 0, errors, ...timing };
