@@ -3,7 +3,7 @@
 // repeats their checks of the distance between two versions. The estimate only guides the search:
 // the rules judge every step of the path that it finds.
 import { comparisonResult } from '@gardener-inplace/api';
-import { minorSkipResult } from '@gardener-inplace/api/internal';
+import { minorSkipResult, normalizeVersion } from '@gardener-inplace/api/internal';
 import { isReachableFrom } from '../model/cloud-profile.js';
 import { isTrueResult } from '../model/shoot-update.js';
 import type { PathPools } from './path-pools.js';
@@ -16,7 +16,7 @@ import {
   type Image,
   type PathContext,
 } from './path-rules.js';
-import { weights, type Axis, type Costs } from './path-search.js';
+import { weights, type Axis, type Costs, type Range, type RangeCost } from './path-search.js';
 
 /** The versions that a path may use. */
 export interface Candidates {
@@ -26,17 +26,18 @@ export interface Candidates {
   readonly freeAxis: Axis | undefined;
 }
 
-/** Builds the tables of costs, with the same indexes as the lists of candidates. */
+/** Estimates all costs, with the same indexes as the lists of candidates. */
 export function estimateCosts(
   candidates: Candidates,
   pools: PathPools,
   context: PathContext,
 ): Costs {
   const { kubernetes, images, freeAxis } = candidates;
+  const runs = findAscendingRuns(images);
   return {
     freeAxis,
     kubernetes: kubernetes.map((to) => estimateKubernetesCosts(to, candidates, pools, context)),
-    image: images.map((to) => estimateImageCosts(to, candidates, pools, context)),
+    image: images.map((_, to) => estimateImageCosts(to, runs, candidates, pools, context)),
     combination: estimateCombinationCosts(candidates, pools, context),
   };
 }
@@ -47,12 +48,14 @@ function estimateKubernetesCosts(
   candidates: Candidates,
   pools: PathPools,
   context: PathContext,
-): Float64Array {
+): readonly RangeCost[] {
   let baseCost = findKubernetesViolations(to, context).length * weights.violation;
   if (classifyKubernetes(to, context) === 'expired') baseCost += weights.expired;
   if (candidates.freeAxis === 'kubernetes') baseCost += weights.update;
 
-  return Float64Array.from(candidates.kubernetes, (from) => {
+  const everyIndex = [...candidates.kubernetes.keys(), candidates.kubernetes.length];
+  return listRangeCosts(everyIndex, (index) => {
+    const from = candidates.kubernetes[index]!;
     if (from === to) return 0;
     const isRefused = mayBeDowngrade(from, to) || skipsMinor(from, to, pools);
     return isRefused ? baseCost + weights.violation : baseCost;
@@ -65,19 +68,25 @@ function skipsMinor(from: string, to: string, pools: PathPools): boolean {
   return isTrueResult(minorSkipResult(pools.controlPlaneAt(from), pools.controlPlaneAt(to)));
 }
 
-/** Estimates the cost of changing to one image from each candidate. */
+/**
+ * Estimates the cost of changing to one image from each candidate. A profile may have hundreds of
+ * images, so this does not look at each of them. Along an ascending run, the cost changes only
+ * where the images become new enough to reach this one, and where they become newer than it.
+ */
 function estimateImageCosts(
-  to: Image,
-  candidates: Candidates,
+  toIndex: number,
+  runs: readonly Range[],
+  { images, freeAxis }: Candidates,
   { isInPlace }: PathPools,
   context: PathContext,
-): Float64Array {
+): readonly RangeCost[] {
+  const to = images[toIndex]!;
   const offer = context.catalog.find(to.name, to.version);
   const classification = classifyImage(to, context);
 
   let baseCost = findImageViolations(to, context).length * weights.violation;
   if (classification === 'expired') baseCost += weights.expired;
-  if (candidates.freeAxis === 'image') baseCost += weights.update;
+  if (freeAxis === 'image') baseCost += weights.update;
 
   function isOfferedFrom(version: string): boolean {
     if (offer === undefined || classification === 'unavailable') return false;
@@ -88,7 +97,16 @@ function estimateImageCosts(
     );
   }
 
-  return Float64Array.from(candidates.images, (from) => {
+  const isNewEnough = (index: number): boolean =>
+    offer !== undefined && isReachableFrom(offer, images[index]!.version);
+  const isNewer = (index: number): boolean => mayBeDowngrade(images[index]!.version, to.version);
+  const boundaries = [0, toIndex, toIndex + 1];
+  for (const run of runs) {
+    boundaries.push(findFirst(run, isNewEnough), findFirst(run, isNewer), run.end);
+  }
+
+  return listRangeCosts(boundaries, (index) => {
+    const from = images[index]!;
     if (from === to) return 0;
 
     let cost = baseCost;
@@ -97,6 +115,60 @@ function estimateImageCosts(
     if (!isOfferedFrom(from.version)) cost += weights.violation;
     return cost;
   });
+}
+
+/** Splits the images into ranges that have one name and ascending versions. There are few. */
+function findAscendingRuns(images: readonly Image[]): readonly Range[] {
+  const runs: Range[] = [];
+  let start = 0;
+  for (const [index, image] of images.entries()) {
+    const next = images[index + 1];
+    if (next !== undefined && continuesRun(image, next)) continue;
+    runs.push({ start, end: index + 1 });
+    start = index + 1;
+  }
+  return runs;
+}
+
+/** `1592.1.2` does not continue after `1592.1`, which Gardener compares as all of its patches. */
+function continuesRun(image: Image, next: Image): boolean {
+  if (next.name !== image.name) return false;
+  if (normalizeVersion(next.version) === normalizeVersion(image.version)) return true;
+  const isNotAbove = comparisonResult(next.version, '<=', image.version);
+  return isNotAbove.ok && !isNotAbove.value;
+}
+
+/** Finds by bisection the index from which on a test holds. Returns the end if it never does. */
+function findFirst({ start, end }: Range, holdsAt: (index: number) => boolean): number {
+  let low = start;
+  let high = end;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (holdsAt(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/**
+ * Lists the ranges of equal cost.
+ *
+ * @param boundaries 0, the length of the axis, and every index at which the cost may change
+ */
+function listRangeCosts(
+  boundaries: readonly number[],
+  costAt: (index: number) => number,
+): readonly RangeCost[] {
+  const ends = [...new Set(boundaries)].sort((a, b) => a - b).slice(1);
+  const ranges: RangeCost[] = [];
+  let start = 0;
+  for (const end of ends) {
+    const cost = costAt(start);
+    const previous = ranges.at(-1)?.cost === cost ? ranges.pop() : undefined;
+    ranges.push({ start: previous?.start ?? start, end, cost });
+    start = end;
+  }
+  return ranges;
 }
 
 /** Estimates the cost of running each Kubernetes version on each image. */

@@ -1,5 +1,6 @@
 // Finds the cheapest path through a grid whose two axes are Kubernetes versions and images. The
 // search knows only indexes and costs. One update may move along both axes at once.
+import { Heap } from '../model/heap.js';
 
 /**
  * The costs that add up to the cost of a path. Each weight is 8,192 times the next, so that no
@@ -21,132 +22,146 @@ export type Axis = 'kubernetes' | 'image';
 /** A point of the grid, as an index on each axis. */
 type Position = Readonly<Record<Axis, number>>;
 
-type CostTable = readonly Float64Array[];
+/** The indexes from `start` up to, but not including, `end`. */
+export interface Range {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The cost of a change from any index of the range. */
+export interface RangeCost extends Range {
+  readonly cost: number;
+}
 
 /** The parts that add up to the cost of an update. */
 export interface Costs {
   /** The axis on which a path may end at any index. On other axes, it ends at the last index. */
   readonly freeAxis: Axis | undefined;
-  /** `kubernetes[to][from]` is the cost of changing the Kubernetes version. */
-  readonly kubernetes: CostTable;
-  /** `image[to][from]` is the cost of changing the image. */
-  readonly image: CostTable;
+  /** `kubernetes[to]` lists the costs of changing to that Kubernetes version. */
+  readonly kubernetes: readonly (readonly RangeCost[])[];
+  /** `image[to]` lists the costs of changing to that image. */
+  readonly image: readonly (readonly RangeCost[])[];
   /** `combination[kubernetes][image]` is the cost of running those two versions together. */
-  readonly combination: CostTable;
+  readonly combination: readonly Float64Array[];
+}
+
+/** The positions after each update, as a linked list. */
+interface Path {
+  readonly first: Position;
+  readonly rest: Path | undefined;
+}
+
+/** Half of an update: a change along one axis, from any position of a range. */
+interface Move {
+  readonly axis: Axis;
+  readonly from: Range;
+  /** The index on the other axis, which the move keeps. */
+  readonly kept: number;
+  /** Begins with the position at which this update arrives. */
+  readonly path: Path;
+  /** The cost from before the move to the end of the path. */
+  readonly cost: number;
 }
 
 /**
  * Finds the cheapest path from index 0 of both axes to the end, and returns the position after
  * each update. Returns undefined if that path costs the limit or more. Among equally cheap paths,
  * the one that reaches higher indexes sooner wins.
+ *
+ * This is Dijkstra's algorithm, run backwards from the end. To avoid trying every pair of
+ * positions, it splits an update in two halves: Kubernetes changes first, and then the image. And
+ * it queues one move for a whole range, of which it visits only the positions that are still open.
  */
 export function findCheapestPath(costs: Costs, costLimit: number): readonly Position[] | undefined {
-  const remaining = computeRemainingCosts(costs, costLimit);
-  if ((remaining[0]?.[0] ?? costLimit) >= costLimit) return undefined;
+  const moves = new Heap(compareMoves);
+  const openBeforeUpdate = costs.image.map(() => new OpenIndexes(costs.kubernetes.length));
+  const openHalfway = costs.kubernetes.map(() => new OpenIndexes(costs.image.length));
 
-  const path: Position[] = [];
-  let position = findNextPosition({ kubernetes: 0, image: 0 }, remaining, costs);
-  while (position !== undefined) {
-    path.push(position);
-    position = findNextPosition(position, remaining, costs);
-  }
-  return path;
-}
-
-/**
- * Computes `remaining[image][kubernetes]`, the cost of the cheapest path from each position to the
- * end. An entry stays at the limit if every such path costs the limit or more.
- *
- * This is the Bellman-Ford algorithm, run backwards from the end. To avoid trying every pair of
- * positions, it splits an update in two halves: Kubernetes changes first, and then the image.
- */
-function computeRemainingCosts(costs: Costs, costLimit: number): CostTable {
-  const imageCount = costs.image.length;
-  const kubernetesCount = costs.kubernetes.length;
-  const remaining = costs.image.map(() => new Float64Array(kubernetesCount).fill(costLimit));
-  // `halfway[kubernetes][image]` is the remaining cost between the two halves of an update.
-  const halfway = costs.kubernetes.map(() => new Float64Array(imageCount).fill(costLimit));
-
-  // A Set compares objects by identity, so the sets below hold each position as one number.
-  const encode = (kubernetes: number, image: number): number => kubernetes * imageCount + image;
-  const kubernetesOf = (encoded: number): number => Math.floor(encoded / imageCount);
-  const imageOf = (encoded: number): number => encoded % imageCount;
-
-  // The positions whose remaining cost has just dropped. At first, these are the ends of a path.
-  const improved = new Set<number>();
-  const firstKubernetesEnd = costs.freeAxis === 'kubernetes' ? 0 : kubernetesCount - 1;
-  const firstImageEnd = costs.freeAxis === 'image' ? 0 : imageCount - 1;
-  for (let kubernetes = firstKubernetesEnd; kubernetes < kubernetesCount; kubernetes++) {
-    for (let image = firstImageEnd; image < imageCount; image++) {
-      remaining[image]![kubernetes] = 0;
-      improved.add(encode(kubernetes, image));
+  function queueMoves(axis: Axis, kept: number, path: Path, costAfter: number): void {
+    for (const from of costs[axis][path.first[axis]]!) {
+      const cost = from.cost + costAfter;
+      if (cost < costLimit) moves.push({ axis, from, kept, path, cost });
     }
   }
 
-  while (improved.size > 0) {
-    // Go back over the second half of an update, which changes the image.
-    const improvedHalfway = new Set<number>();
-    for (const encoded of improved) {
-      const kubernetes = kubernetesOf(encoded);
-      const image = imageOf(encoded);
-      const arrivalCost = costAt(costs.combination, kubernetes, image) + weights.update;
-      const costAfter = arrivalCost + costAt(remaining, image, kubernetes);
-      lowerCosts(halfway[kubernetes]!, costs.image[image]!, costAfter, (fromImage) =>
-        improvedHalfway.add(encode(kubernetes, fromImage)),
-      );
-    }
+  function queueUpdatesTo(first: Position, rest: Path | undefined, costAfter: number): void {
+    const arrivalCost = costs.combination[first.kubernetes]![first.image]! + weights.update;
+    queueMoves('image', first.kubernetes, { first, rest }, arrivalCost + costAfter);
+  }
 
-    // Go back over the first half, which changes Kubernetes.
-    improved.clear();
-    for (const encoded of improvedHalfway) {
-      const kubernetes = kubernetesOf(encoded);
-      const image = imageOf(encoded);
-      const costAfter = costAt(halfway, kubernetes, image);
-      lowerCosts(remaining[image]!, costs.kubernetes[kubernetes]!, costAfter, (fromKubernetes) =>
-        improved.add(encode(fromKubernetes, image)),
-      );
+  const kubernetesEnds = findEnds('kubernetes', costs);
+  const imageEnds = findEnds('image', costs);
+  for (let image = imageEnds.start; image < imageEnds.end; image++) {
+    for (const kubernetes of openBeforeUpdate[image]!.take(kubernetesEnds)) {
+      if (kubernetes === 0 && image === 0) return [];
+      queueUpdatesTo({ kubernetes, image }, undefined, 0);
     }
   }
-  return remaining;
-}
 
-/**
- * Lowers each of the best known costs to `changeCosts[from] + costAfter` if that is less, and
- * reports its index. The loop is a plain one, because it runs millions of times.
- */
-function lowerCosts(
-  bestCosts: Float64Array,
-  changeCosts: Float64Array,
-  costAfter: number,
-  onLowered: (from: number) => void,
-): void {
-  for (let from = 0; from < bestCosts.length; from++) {
-    const cost = (changeCosts[from] ?? 0) + costAfter;
-    if (cost >= (bestCosts[from] ?? 0)) continue;
-    bestCosts[from] = cost;
-    onLowered(from);
-  }
-}
-
-/** Returns the highest position that continues a cheapest path, or undefined at the path's end. */
-function findNextPosition(
-  from: Position,
-  remaining: CostTable,
-  costs: Costs,
-): Position | undefined {
-  const costFromHere = costAt(remaining, from.image, from.kubernetes);
-  if (costFromHere === 0) return undefined;
-
-  for (let kubernetes = costs.kubernetes.length - 1; kubernetes >= 0; kubernetes--) {
-    const firstHalf = weights.update + costAt(costs.kubernetes, kubernetes, from.kubernetes);
-    for (let image = costs.image.length - 1; image >= 0; image--) {
-      const secondHalf =
-        costAt(costs.image, image, from.image) + costAt(costs.combination, kubernetes, image);
-      const costAfter = costAt(remaining, image, kubernetes);
-      if (firstHalf + secondHalf + costAfter === costFromHere) return { kubernetes, image };
+  for (let move = moves.pop(); move !== undefined; move = moves.pop()) {
+    const { axis, from, kept, path, cost } = move;
+    if (axis === 'image') {
+      for (const image of openHalfway[kept]!.take(from)) {
+        queueMoves('kubernetes', image, path, cost);
+      }
+      continue;
+    }
+    for (const kubernetes of openBeforeUpdate[kept]!.take(from)) {
+      if (kubernetes === 0 && kept === 0) return listPositions(path);
+      queueUpdatesTo({ kubernetes, image: kept }, path, cost);
     }
   }
   return undefined;
 }
 
-const costAt = (table: CostTable, row: number, column: number): number => table[row]?.[column] ?? 0;
+/** Returns the indexes of an axis at which a path may end. */
+function findEnds(axis: Axis, costs: Costs): Range {
+  const end = costs[axis].length;
+  return { start: costs.freeAxis === axis ? 0 : end - 1, end };
+}
+
+/** The cheaper move comes first, and then the one that arrives at the higher position. */
+const compareMoves = (a: Move, b: Move): number =>
+  a.cost - b.cost ||
+  b.path.first.kubernetes - a.path.first.kubernetes ||
+  b.path.first.image - a.path.first.image;
+
+function listPositions(path: Path): readonly Position[] {
+  const positions: Position[] = [];
+  for (let link: Path | undefined = path; link !== undefined; link = link.rest) {
+    positions.push(link.first);
+  }
+  return positions;
+}
+
+/** The indexes of a row or column that the search has not visited yet. */
+class OpenIndexes {
+  /** An open index points to itself. A visited one points further on, over visited ones only. */
+  private readonly next: number[] = [];
+
+  constructor(length: number) {
+    // The extra index at the end stays open, so that every lookup ends.
+    for (let index = 0; index <= length; index++) this.next.push(index);
+  }
+
+  /** Returns the open indexes of a range, and marks them as visited. */
+  take({ start, end }: Range): readonly number[] {
+    const taken: number[] = [];
+    for (let index = this.findOpen(start); index < end; index = this.findOpen(index)) {
+      taken.push(index);
+      this.next[index] = index + 1;
+    }
+    return taken;
+  }
+
+  /** Shortens the pointers that it follows, so that later lookups skip long stretches at once. */
+  private findOpen(start: number): number {
+    const { next } = this;
+    let index = start;
+    while (next[index] !== index) {
+      next[index] = next[next[index]!]!;
+      index = next[index]!;
+    }
+    return index;
+  }
+}

@@ -39,8 +39,8 @@ import { findWaypoints } from './path-waypoints.js';
  * listed in `expired`. If no path is allowed, returns the one that comes closest, with the reasons.
  * With a profile that the Shoot does not name, no path is possible, and there are no steps.
  *
- * The plan assumes that nothing else changes between the steps. If no path exists, the search time
- * is quadratic in the number of versions.
+ * The plan assumes that nothing else changes between the steps. The search time is about linear in
+ * the number of image versions.
  *
  * @throws TypeError if `target`, `cloudProfile`, `now` or both `shoot` and `current` are missing,
  *   an option is unknown, or the Shoot lacks the pool.
