@@ -147,7 +147,7 @@ function findRoute(pools: PathPools, releases: Releases, context: PathContext): 
   const gap = findGap(releases, current);
   if (gap) return { kind: 'gap', ...gap };
 
-  // The search is quadratic in the number of versions, and only these can be on the way.
+  // Only these versions can be on the way.
   const versions = releases.updateTargets.filter(({ version }) =>
     isHigherVersion(version, current),
   );

@@ -2,7 +2,7 @@
 // Shoot uses.
 import { memberAt } from '../model/input.js';
 import { immediateOperations } from '../model/operations.js';
-import type { ShootView } from '../model/shoot.js';
+import { isUnmanaged, runsControlPlane, type ShootView } from '../model/shoot.js';
 import { parseKubernetesMinor } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
 import type { Choice, MaintenanceReason } from './maintenance-choice.js';
@@ -87,7 +87,7 @@ export function forecastVersions(today: MaintenanceInput): readonly Forecast[] {
       const { current, updates } = forecast;
       const from = updates.findLast(succeeds)?.to ?? current.version;
       const isBeyondPatch = goesBeyondPatch(current, from, choice.to);
-      const drains = isBeyondPatch && hasNodes(today.shoot, current);
+      const drains = isBeyondPatch && hasNodesToDrain(today.shoot, current);
       window ??= { begin: formatTime(begin), end: formatTime(end) };
       updates.push({
         reason: choice.reason,
@@ -174,11 +174,16 @@ function goesBeyondPatch({ image }: VersionInUse, from: string, to: string | und
   return image !== undefined || parseKubernetesMinor(to) !== parseKubernetesMinor(from);
 }
 
-/** Whether a version belongs to a pool that can have nodes. */
-function hasNodes(shoot: ShootView, { pool }: VersionInUse): boolean {
+/**
+ * Whether a version belongs to a pool whose nodes an update drains. On unmanaged machines, Gardener
+ * drains only the control plane.
+ */
+function hasNodesToDrain(shoot: ShootView, { pool: name }: VersionInUse): boolean {
+  const pool = name === undefined ? undefined : shoot.poolsByName.get(name);
   const isHibernated = memberAt(shoot.spec, 'hibernation', 'enabled') === true;
   if (pool === undefined || isHibernated) return false;
-  return memberAt(shoot.poolsByName.get(pool)?.worker, 'maximum') !== 0;
+  if (isUnmanaged(shoot)) return runsControlPlane(pool);
+  return memberAt(pool.worker, 'maximum') !== 0;
 }
 
 /** Formats a time as RFC 3339, without fractions of a second. */
