@@ -89,8 +89,8 @@
       meaning: The files or the cluster lack the objects that the command is about, such as nodes or pools.
       fix: Check the path, or `-n` and `--context`. For a policy with only defaults, write `{}`.
     NOT_RENDERED:
-      meaning: The folder is a Helm chart, or has a kustomization that does more than list the folder's files.
-      fix: Pass the output of `helm template` or `kubectl kustomize`.
+      meaning: A Helm chart, a kustomization, Flux or Argo CD can change the objects that the command needs.
+      fix: Pass the objects as that tool renders them.
     NOT_AN_OBJECT:
       meaning: The file has a list or a single value where an object is expected.
       fix: Pass a Kubernetes object.

@@ -75,11 +75,12 @@ export const shootCommands: CommandGroup = {
       about: [
         'With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read. Labels, annotations other than operations, and settings of the control plane and add-ons are not compared. An operation in the maintenance annotation counts in the table, although it waits for the next window.',
         'With -f, or if --old is the output of kubectl get, your manifest is merged into the stored Shoot as by kubectl apply. To check a kubectl replace, pass an edited copy of that output as --new, and keep its last-applied-configuration annotation. Such a copy is not merged.',
-        'For a CloudProfile, the answer covers every Shoot that uses it: those of the garden, or those of the files and --shoots.',
-        'For a pull request, pass the folders of its two branches. -o markdown prints a comment.',
+        'For a CloudProfile, the answer covers every Shoot that uses it: those of the garden, or those of the files and --shoots. It opens with the drains that the change causes on each day. -o wide lists them by project.',
+        'For a pull request, pass the folders of its two branches. With --shoots, each change is applied to the stored Shoot. -o markdown prints a comment.',
       ],
       flags: ['filename', 'recursive', 'old', 'new', 'shoots', ...ruleFlags, ...gardenFlags],
       flagHelp: {
+        recursive: 'has no effect, because subfolders are always read',
         old: 'the Shoots and profiles before the change; a folder may be empty',
         new: 'the Shoots and profiles after the change',
         output: 'table, wide, json, yaml, html or markdown (default: table)',
@@ -88,7 +89,7 @@ export const shootCommands: CommandGroup = {
       example:
         'kubectl inplace impact --old shoot.yaml --new new.yaml --cloudprofile cloudprofile.yaml',
       exitCodes: {
-        1: 'the change is not allowed, strands a pool, or a Shoot could not be checked',
+        1: 'the change is not allowed, strands a pool or makes a maintenance fail, or a Shoot could not be checked',
       },
       load: () => import('../commands/impact.js'),
     },

@@ -128,7 +128,7 @@ export const flags = {
     type: 'string',
     multiple: true,
     value: 'FILE',
-    about: 'Shoots and NamespacedCloudProfiles to check a changed profile against; may be repeated',
+    about: 'the Shoots and NamespacedCloudProfiles that the garden stores; may be repeated',
   },
   'allow-missing-profile': {
     type: 'boolean',

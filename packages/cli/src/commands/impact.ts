@@ -10,11 +10,14 @@ import { answerForProfile, isAboutProfile } from '../profile-impact/command.js';
 import { answerForPullRequest } from '../pull-request/command.js';
 import { changesProfile } from '../pull-request/profile-reports.js';
 import { readRevision, revisionOf } from '../pull-request/revision.js';
-import { findSeveralShoots, readShootFiles } from '../shoots/each-shoot.js';
+import { findSeveralShoots } from '../shoots/each-shoot.js';
 import { answerForShoot } from '../shoots/one-shoot.js';
+import { readShootFiles } from '../shoots/read-shoots.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
-export async function execute(call: Call): Promise<number> {
+export async function execute(givenCall: Call): Promise<number> {
+  // A change in a subfolder must not pass unread, so -R is always on.
+  const call = { ...givenCall, flags: { ...givenCall.flags, recursive: true } };
   requireOutputFormat(call);
   const options = ruleOptions(call);
   const paths = requireNewPaths(call);

@@ -12,7 +12,6 @@ import { nowOf } from '../run-options.js';
 import {
   findSeveralShoots,
   forEachShoot,
-  readShootFiles,
   type ShootAnswer,
   shootBlocks,
 } from '../shoots/each-shoot.js';
@@ -24,6 +23,7 @@ import {
   type MaintenanceWindow,
 } from '../shoots/maintenance-blocks.js';
 import { readProfiles } from '../shoots/profiles.js';
+import { readShootFiles } from '../shoots/read-shoots.js';
 import { operationLines, scheduledOperations } from '../shoots/scheduled-operations.js';
 import { chooseShoot, describeAssumedVersions } from '../shoots/shoot-files.js';
 

@@ -11,7 +11,7 @@ import { print, requireOutputFormat } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { type Profiles, readProfiles, type Unchecked } from '../shoots/profiles.js';
-import { isShootOrProfile } from '../shoots/read-shoots.js';
+import { isShootOrProfile } from '../repository/read-repository.js';
 import { checkObject, type ObjectCheck } from '../validation/check-object.js';
 import { formatObjectName } from '../validation/identity.js';
 import type { PoolCheck } from '../validation/in-place-pools.js';

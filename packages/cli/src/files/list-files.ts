@@ -118,11 +118,12 @@ async function scanFolder(
   async function walk(folder: string): Promise<void> {
     for (const entry of await readSortedEntries(folder)) {
       const path = join(folder, entry.name);
+      if (entry.name === '.git') continue;
       if (entry.isDirectory() && isRecursive) {
         await walk(path);
       } else if (await leadsToFolder(entry, path)) {
         if (!entry.name.startsWith('.')) content.skippedFolders.push(path);
-      } else if (/\.(ya?ml|json)$/i.test(entry.name) || isKustomizationName(entry.name)) {
+      } else if (/\.(ya?ml|json)$/i.test(entry.name) || kustomizationNames.includes(entry.name)) {
         content.files.push(path);
       }
     }
@@ -141,9 +142,8 @@ async function readSortedEntries(folder: string): Promise<readonly Dirent[]> {
   }
 }
 
-/** Whether kustomize takes a file of this name for the kustomization of its folder. */
-export const isKustomizationName = (name: string): boolean =>
-  ['kustomization.yaml', 'kustomization.yml', 'Kustomization'].includes(name);
+/** kustomize takes a file with one of these names for the kustomization of its folder. */
+export const kustomizationNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 /** Returns the name of a path for messages. */
 export const displayName = (path: string): string => (path === '-' ? 'stdin' : path);

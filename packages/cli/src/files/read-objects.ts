@@ -9,7 +9,7 @@ import { extractObjects, type FileObject, noObject } from './file-object.js';
 import { type FileSource, listFiles } from './list-files.js';
 import { FileReader, maxPartBytes, type TextFile } from './read-text.js';
 import { requireRendered } from './unrendered.js';
-import { visitObjects, type Visitor } from './visit-objects.js';
+import { visitObjects } from './visit-objects.js';
 
 type NonEmptyObjectList = readonly [FileObject, ...FileObject[]];
 
@@ -29,53 +29,39 @@ export async function readAllObjects(
 }
 
 /**
- * Reads the objects that `isWanted` accepts, and drops exact copies of the first object with the
- * same kind, namespace and name. The result also has the first object of each unwanted kind, so
- * that an error can say what the files hold instead.
+ * Reads the objects that `isWanted` accepts, without copies. The result also has the first object
+ * of each unwanted kind, so that an error can say what the files hold instead.
  */
 export async function readWantedObjects(
   source: FileSource,
   paths: readonly string[],
   isWanted: (value: FileObject['value']) => boolean,
 ): Promise<NonEmptyObjectList> {
-  return requireObjects(await collectObjects(source, paths, isWanted), paths.join(', '));
+  const objects: FileObject[] = [];
+  const unwantedKinds = new Set<string>();
+  function visit(object: FileObject): FileObject | undefined {
+    if (!isWanted(object.value)) {
+      const { kind } = identityOf(object.value);
+      if (unwantedKinds.has(kind)) return undefined;
+      unwantedKinds.add(kind);
+    }
+    objects.push(object);
+    return object;
+  }
+
+  await visitObjects(source, paths, { visit });
+  return requireObjects(withoutCopies(objects), paths.join(', '));
 }
 
-/** Works like {@link readWantedObjects}, but leaves it to `options` whether there may be none. */
-export async function collectObjects(
-  source: FileSource,
-  paths: readonly string[],
-  isWanted: (value: FileObject['value']) => boolean,
-  options: Omit<Visitor, 'visit'> = {},
-): Promise<readonly FileObject[]> {
-  const objects: FileObject[] = [];
+/** Drops the exact copies of the first object with the same kind, namespace and name. */
+export function withoutCopies(objects: readonly FileObject[]): readonly FileObject[] {
   const firstByIdentity = new Map<string, FileObject>();
-  const unwantedKinds = new Set<string>();
-
-  function keepUnlessCopy(object: FileObject): FileObject | undefined {
+  return objects.filter((object) => {
     const key = identityKey(object.value);
     const first = firstByIdentity.get(key);
-    if (first !== undefined && isDeepStrictEqual(first.value, object.value)) return undefined;
-
     if (first === undefined) firstByIdentity.set(key, object);
-    objects.push(object);
-    return object;
-  }
-
-  function keepFirstOfKind(object: FileObject): FileObject | undefined {
-    const { kind } = identityOf(object.value);
-    if (unwantedKinds.has(kind)) return undefined;
-
-    unwantedKinds.add(kind);
-    objects.push(object);
-    return object;
-  }
-
-  await visitObjects(source, paths, {
-    ...options,
-    visit: (object) => (isWanted(object.value) ? keepUnlessCopy(object) : keepFirstOfKind(object)),
+    return first === undefined || !isDeepStrictEqual(first.value, object.value);
   });
-  return objects;
 }
 
 /**

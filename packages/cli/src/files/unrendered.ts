@@ -5,10 +5,10 @@ import { isRecord } from '@gardener-inplace/api/internal';
 import { Problem } from '../problem/problem.js';
 import { stringAt } from '../validation/identity.js';
 import { parseDocuments } from './documents.js';
-import { type FileSource, isFolder, isKustomizationName, type ListedFile } from './list-files.js';
+import { type FileSource, isFolder, kustomizationNames, type ListedFile } from './list-files.js';
 import { FileReader, maxSettingsBytes } from './read-text.js';
 
-interface Kustomization {
+export interface Kustomization {
   readonly file: ListedFile;
   /** The absolute path of its folder. */
   readonly folder: string;
@@ -30,7 +30,10 @@ export async function requireRendered(
   const kustomizations: Kustomization[] = [];
   const manifests: ListedFile[] = [];
   for (const file of files) {
-    await refuseChart(file);
+    if (await isChart(file)) {
+      const command = `helm template ${dirname(file.path)}`;
+      throw notRendered(file.name, 'the folder is a Helm chart', command);
+    }
     const kustomization = await readKustomization(source, file);
     if (kustomization === undefined) manifests.push(file);
     else kustomizations.push(kustomization);
@@ -44,25 +47,22 @@ export async function requireRendered(
       findForeignResource(kustomization, readPaths) ??
       findUnlistedFile(kustomization, manifestPaths);
     if (change !== undefined) {
-      throw notRendered(kustomization.file, `the kustomization ${change}`, 'kubectl kustomize');
+      const { name, path } = kustomization.file;
+      throw notRendered(name, `the kustomization ${change}`, `kubectl kustomize ${dirname(path)}`);
     }
   }
   return manifests;
 }
 
-async function refuseChart(file: ListedFile): Promise<void> {
-  if (basename(file.path) !== 'Chart.yaml') return;
-  if (await isFolder(join(dirname(file.path), 'templates'))) {
-    throw notRendered(file, 'the folder is a Helm chart', 'helm template');
-  }
-}
+export const isChart = async ({ path }: ListedFile): Promise<boolean> =>
+  basename(path) === 'Chart.yaml' && (await isFolder(join(dirname(path), 'templates')));
 
 /** Returns undefined for any other file, such as a Kustomization of Flux under the same name. */
-async function readKustomization(
+export async function readKustomization(
   source: FileSource,
   file: ListedFile,
 ): Promise<Kustomization | undefined> {
-  if (!isKustomizationName(basename(file.path))) return undefined;
+  if (!kustomizationNames.includes(basename(file.path))) return undefined;
 
   const text = await FileReader.use(source, file, (reader) => reader.takeAll(maxSettingsBytes));
   const fields = parseDocuments(text).find(({ value }) => value !== null)?.value ?? {};
@@ -73,15 +73,15 @@ async function readKustomization(
 }
 
 function findChangingField({ fields }: Kustomization): string | undefined {
-  const name = Object.keys(fields).find(
-    (key) => !fieldsWithoutEffect.includes(key) && !isEmpty(fields[key]),
-  );
+  const name = Object.keys(fields).find((key) => hasEffect(key, fields[key]));
   return name === undefined ? undefined : `changes its resources with ${name}`;
 }
 
-function isEmpty(value: unknown): boolean {
-  if (typeof value === 'object') return Object.keys(value ?? {}).length === 0;
-  return value === '';
+/** Whether a field of a kustomization does more than list resources. */
+export function hasEffect(name: string, value: unknown): boolean {
+  if (fieldsWithoutEffect.includes(name)) return false;
+  if (typeof value === 'object') return Object.keys(value ?? {}).length > 0;
+  return value !== '' && value !== undefined;
 }
 
 /** Finds a resource that is outside of the folder, or that the command does not read. */
@@ -118,14 +118,15 @@ function findUnlistedFile(
   return unlisted === undefined ? undefined : `leaves out ${unlisted}`;
 }
 
-const resourcesOf = ({ fields }: Kustomization): readonly string[] =>
+export const resourcesOf = ({ fields }: Kustomization): readonly string[] =>
   [fields['resources'] ?? [], fields['bases'] ?? []].flat().map(String);
 
-const isInside = (folder: string, path: string): boolean => path.startsWith(join(folder, sep));
+export const isInside = (folder: string, path: string): boolean =>
+  path.startsWith(join(folder, sep));
 
-const notRendered = ({ name, path }: ListedFile, detail: string, command: string): Problem =>
+export const notRendered = (where: string, detail: string, command: string): Problem =>
   new Problem('NOT_RENDERED', {
-    where: name,
+    where,
     detail,
-    help: `pass the output of \`${command} ${dirname(path)}\`, as a file or as - for stdin`,
+    help: `pass the output of \`${command}\`, as a file or as - for stdin`,
   });

@@ -13,15 +13,13 @@ import { requireRendered } from './unrendered.js';
 /** Receives the objects of files as they are read. */
 export interface Visitor {
   /** Handles an object. Returns what it keeps in memory, or undefined if it keeps nothing. */
-  readonly visit: (object: FileObject) => KeptData | undefined;
+  readonly visit: (object: FileObject, file: ListedFile) => KeptData | undefined;
   /**
    * Called if a file from a folder has a value that is not an object. Default: that is an error.
    */
   readonly skip?: (where: string) => void;
   /** Whether the files may consist of empty Lists only. Default: false. */
   readonly mayBeEmpty?: boolean;
-  /** Whether a folder may be without YAML and JSON files. Default: false. */
-  readonly mayHaveNoFiles?: boolean;
   /** Called if a file from a folder cannot be read to its end. Default: that is an error. */
   readonly onUnreadable?: (file: string, problem: Problem) => void;
 }
@@ -63,14 +61,25 @@ export async function visitObjects(
   paths: readonly string[],
   visitor: Visitor,
 ): Promise<string[]> {
-  const { stderr = { write: () => undefined } } = source;
   const reasonsForMissingObjects = new Set<string>();
   const listedFiles = await listFiles(source, paths, {
     onSkippedFolders: () => reasonsForMissingObjects.add('subfolders were skipped'),
-    mayHaveNoFiles: visitor.mayHaveNoFiles,
   });
   const files = await requireRendered(source, listedFiles);
 
+  const { objectCount, hasEmptyFile } = await visitFiles(source, files, visitor);
+  if (objectCount === 0 && !visitor.mayBeEmpty) throw noObject(paths.join(', '));
+  if (hasEmptyFile) reasonsForMissingObjects.add('a file is empty');
+  return [...reasonsForMissingObjects];
+}
+
+/** Does the same for files that the caller has chosen, and which may hold no object. */
+export async function visitFiles(
+  source: FileSource,
+  files: readonly ListedFile[],
+  visitor: Visitor,
+): Promise<{ readonly objectCount: number; readonly hasEmptyFile: boolean }> {
+  const { stderr = { write: () => undefined } } = source;
   const emptyFiles: string[] = [];
   const objectCount = await withProgress(stderr, async (reportProgress) => {
     const state = { visitor, guardMemory: createMemoryGuard(), reportProgress, objectCount: 0 };
@@ -83,24 +92,21 @@ export async function visitObjects(
           await visitFile(state, file, reader);
         });
       } catch (error) {
-        // Once the memory is full, the other files cannot be read either.
-        const isAboutFile = error instanceof Problem && error.code !== 'TOO_LARGE';
-        if (!isAboutFile || !file.isFromFolder || !visitor.onUnreadable) throw error;
+        const isAboutFile = error instanceof Problem && file.isFromFolder;
+        if (!isAboutFile || !visitor.onUnreadable) throw error;
         visitor.onUnreadable(file.name, error);
       }
     }
     return state.objectCount;
   });
-  if (objectCount === 0 && !visitor.mayBeEmpty) throw noObject(paths.join(', '));
 
   for (const name of emptyFiles) {
     writeLine(
       stderr,
       `warning: ${name}: the file is empty; if an export failed, objects are missing`,
     );
-    reasonsForMissingObjects.add('a file is empty');
   }
-  return [...reasonsForMissingObjects];
+  return { objectCount, hasEmptyFile: emptyFiles.length > 0 };
 }
 
 async function visitFile(state: VisitState, file: ListedFile, reader: FileReader): Promise<void> {
@@ -117,7 +123,7 @@ async function visitFile(state: VisitState, file: ListedFile, reader: FileReader
     let uncountedTextSize = document.size;
     for (const object of extractObjects(file.name, document, skip)) {
       state.objectCount += 1;
-      const kept = visitor.visit(object);
+      const kept = visitor.visit(object, file);
       if (kept === object) {
         guardMemory(object.where, object.value, fileObjectOverheadBytes + uncountedTextSize);
         uncountedTextSize = 0;

@@ -3,9 +3,11 @@
 import { isRecord } from '@gardener-inplace/api/internal';
 import {
   cloudProfileImpact,
+  type ControlPlaneOutlook,
   type FieldError,
   type JudgeShootOptions,
   type PoolOutlook,
+  type UncheckedPart,
 } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { splitFieldPath } from '../files/field-path.js';
@@ -16,7 +18,9 @@ import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { profileAfterApply } from '../shoots/apply.js';
 import { isNamespaced, parentReference } from '../shoots/profiles.js';
+import { isStored, uncheckedForProfile } from '../shoots/unchecked.js';
 import { findObject, identityOf } from '../validation/identity.js';
+import { buildCalendar, type DrainDay } from './calendar.js';
 
 /** An error with its place, if that is in a file. */
 export interface PlacedError extends FieldError {
@@ -42,8 +46,12 @@ export interface ProfileAnswer {
   readonly errors: readonly PlacedError[];
   /** How many Shoots were read, including those of other profiles. */
   readonly shootsRead: number;
+  /** The drains that the change causes, for each day. */
+  readonly calendar: readonly DrainDay[];
   readonly pools: readonly PoolOutlook[];
+  readonly controlPlanes: readonly ControlPlaneOutlook[];
   readonly unanswered: readonly UnansweredShoot[];
+  readonly unchecked: readonly UncheckedPart[];
 }
 
 export interface UnansweredShoot {
@@ -62,12 +70,19 @@ interface ProfileChange {
   readonly others: readonly FileObject[];
   /** The old forms of other profiles that change at the same time. */
   readonly oldProfiles?: readonly FileObject[];
+  /** The same for Shoots. */
+  readonly oldShoots?: readonly unknown[];
 }
 
-/** Exit code 0 needs an accepted change that strands no pool, and an answer for every Shoot. */
-export function exitCodeOf({ allowed, pools, unanswered }: ProfileAnswer): number {
-  const strandsPool = pools.some(({ worse }) => worse.includes('stranded'));
-  return allowed && !strandsPool && unanswered.length === 0 ? 0 : 1;
+/**
+ * Exit code 0 needs an accepted change that strands no pool and makes no maintenance fail, and an
+ * answer for every Shoot.
+ */
+export function exitCodeOf({ allowed, pools, controlPlanes, unanswered }: ProfileAnswer): number {
+  const doesHarm = [...pools, ...controlPlanes].some(
+    ({ worse }) => worse.includes('stranded') || worse.includes('fails'),
+  );
+  return allowed && !doesHarm && unanswered.length === 0 ? 0 : 1;
 }
 
 /**
@@ -77,7 +92,7 @@ export function exitCodeOf({ allowed, pools, unanswered }: ProfileAnswer): numbe
  */
 export async function assessProfileChange(
   call: Call,
-  { old, changed, others, oldProfiles = [] }: ProfileChange,
+  { old, changed, others, oldProfiles = [], oldShoots }: ProfileChange,
   options: JudgeShootOptions,
 ): Promise<ProfileAnswer> {
   const stored = readProfile(old);
@@ -91,6 +106,8 @@ export async function assessProfileChange(
       parent: isNamespaced(changed) ? requireParent(changed, others) : undefined,
       oldParent: findObject(oldProfiles, parentReference(old.value))?.value,
       namespacedProfiles: others.filter(isNamespaced).map(({ value }) => value),
+      oldNamespacedProfiles: oldProfiles.filter(isNamespaced).map(({ value }) => value),
+      oldShoots,
       shoots: others.filter(({ value }) => value['kind'] === 'Shoot'),
     },
     options,
@@ -128,6 +145,8 @@ export interface Landscape {
   readonly parent: unknown;
   readonly oldParent?: unknown;
   readonly namespacedProfiles: readonly unknown[];
+  readonly oldNamespacedProfiles?: readonly unknown[];
+  readonly oldShoots?: readonly unknown[] | undefined;
   readonly shoots: readonly SourceObject[];
 }
 
@@ -155,12 +174,15 @@ export async function assessProfile(
     allowed: impact.allowed,
     errors: placeInManifest(file, profile, impact.errors),
     shootsRead: shoots.length,
+    calendar: buildCalendar(impact.pools),
     pools: impact.pools,
+    controlPlanes: impact.controlPlanes,
     unanswered: impact.unanswered.map(({ index, namespace, shoot, errors }) => ({
       namespace,
       shoot,
       errors: errors.map((error) => placeError(shoots[index]!, error, error.field)),
     })),
+    unchecked: [...impact.unchecked, ...uncheckedForProfile(!shoots.every(isStored))],
   };
 }
 
@@ -178,8 +200,11 @@ export function buildEmptyAnswer(file: FileObject): ProfileAnswer {
     allowed: false,
     errors: [],
     shootsRead: 0,
+    calendar: [],
     pools: [],
+    controlPlanes: [],
     unanswered: [],
+    unchecked: uncheckedForProfile(false),
   };
 }
 

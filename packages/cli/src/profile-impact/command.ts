@@ -5,15 +5,17 @@ import type { JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { requireObjectsOfKind } from '../files/kinds.js';
+import { withoutCopies } from '../files/read-objects.js';
 import { print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
-import { readShootFiles } from '../shoots/each-shoot.js';
-import { isNamespaced } from '../shoots/profiles.js';
-import { readShootsAndProfiles } from '../shoots/read-shoots.js';
+import { isNamespaced, readProfileFlag } from '../shoots/profiles.js';
+import { readShootFiles } from '../shoots/read-shoots.js';
 import { formatShootName, isInNamespace } from '../shoots/shoot-files.js';
+import { uncheckedBlocks } from '../shoots/unchecked.js';
 import { identityKey, identityOf, indexObjects } from '../validation/identity.js';
 import { assessProfileChange, exitCodeOf, type ProfileAnswer } from './answer.js';
-import { profileBlocks } from './blocks.js';
+import { detailBlocks, verdictBlock } from './blocks.js';
+import { calendarBlocks } from './calendar.js';
 
 /** The files of a call. They are passed as objects, because stdin can be read only once. */
 export interface ImpactFiles {
@@ -51,7 +53,13 @@ export async function answerForProfile(
     oldObjects === undefined
       ? await compareWithGarden(call, objects, options)
       : await compareFiles(call, objects, oldObjects, options);
-  print(call, { data: answer, blocks: ({ isWide }) => profileBlocks(answer, isWide) });
+  const blocks = (isWide: boolean) => [
+    verdictBlock(answer),
+    ...calendarBlocks(answer.pools, isWide),
+    ...detailBlocks(answer, isWide),
+    ...uncheckedBlocks(answer.unchecked),
+  ];
+  print(call, { data: answer, blocks: ({ isWide }) => blocks(isWide) });
   return exitCodeOf(answer);
 }
 
@@ -85,30 +93,28 @@ async function compareFiles(
     });
   }
 
-  const others = await readOthers(call, [objects, oldObjects]);
+  const stored = await readStoredObjects(call);
+  const others = joinSources([stored, objects, oldObjects, await readProfileFlag(call)]);
   return assessProfileChange(call, { old, changed, others }, options);
 }
 
-/**
- * Reads `--shoots` and `--cloudprofile`, and adds the objects of other sources. Of an object that
- * is in several sources, the first counts. Call it only once, because a flag may name stdin.
- */
-export async function readOthers(
-  call: Call,
-  otherSources: readonly (readonly FileObject[])[],
-): Promise<readonly FileObject[]> {
-  const { shoots, cloudprofile } = call.flags;
-  const stored = shoots === undefined ? [] : await readShootFiles(call, shoots, undefined);
+/** Reads `--shoots`. Call it only once, because the flag may name stdin. */
+export async function readStoredObjects(call: Call): Promise<readonly FileObject[]> {
+  const { shoots } = call.flags;
+  if (shoots === undefined) return [];
+  const stored = await readShootFiles(call, shoots, undefined);
   // A wrong file must not pass because the other files have a Shoot.
-  if (shoots !== undefined) requireObjectsOfKind(stored, 'Shoot');
-  const profiles =
-    cloudprofile === undefined ? [] : await readShootsAndProfiles(call, cloudprofile);
+  requireObjectsOfKind(stored, 'Shoot');
+  return stored;
+}
 
+/** Of an object that is in several sources, only the forms in the first of them count. */
+export function joinSources(sources: readonly (readonly FileObject[])[]): readonly FileObject[] {
   const known = new Set<string>();
-  return [stored, ...otherSources, profiles].flatMap((source) => {
+  return sources.flatMap((source) => {
     const added = source.filter(({ value }) => !known.has(identityKey(value)));
     for (const { value } of added) known.add(identityKey(value));
-    return added;
+    return withoutCopies(added);
   });
 }
 

@@ -22,6 +22,7 @@ import { applyManifest } from '../shoots/apply.js';
 import { dryRunAttempts, notMergedNote, requireSpec } from '../shoots/garden.js';
 import { isNamespaced, parentReference } from '../shoots/profiles.js';
 import { parseRefusal } from '../shoots/refusal.js';
+import { uncheckedInGarden } from '../shoots/unchecked.js';
 import { formatObjectName, identityOf } from '../validation/identity.js';
 import {
   assessProfile,
@@ -151,9 +152,14 @@ function chooseVerdict(
   file: FileObject,
   { profile, errors: serverErrors }: DryRun,
   own: ProfileAnswer,
-): Pick<ProfileAnswer, 'judgedBy' | 'allowed' | 'errors'> {
+): Pick<ProfileAnswer, 'judgedBy' | 'allowed' | 'errors' | 'unchecked'> {
   if (serverErrors === undefined) {
-    return { judgedBy: 'plugin', allowed: own.allowed, errors: own.errors };
+    return {
+      judgedBy: 'plugin',
+      allowed: own.allowed,
+      errors: own.errors,
+      unchecked: own.unchecked,
+    };
   }
 
   // The server names the Shoots in its way only in prose. Our errors have them as data.
@@ -162,7 +168,7 @@ function chooseVerdict(
     (error) => error.rule.startsWith('STRICT-') || (isRefused && isInTheWay(error)),
   );
   const errors = [...placeInManifest(file, profile, serverErrors), ...added];
-  return { judgedBy: 'garden', allowed: errors.length === 0, errors };
+  return { judgedBy: 'garden', allowed: errors.length === 0, errors, unchecked: uncheckedInGarden };
 }
 
 async function dryRunProfile(

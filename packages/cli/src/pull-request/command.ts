@@ -2,22 +2,22 @@
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { print } from '../output/print.js';
+import { grouped } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
-import { assessFromFiles, assessInGarden } from '../shoots/assess-change.js';
-import { readProfiles } from '../shoots/profiles.js';
+import { readStoredObjects } from '../profile-impact/command.js';
+import { assessInGarden } from '../shoots/assess-change.js';
+import { readProfileFlag } from '../shoots/profiles.js';
 import { formatShootName } from '../shoots/shoot-files.js';
+import { uncheckedInGarden } from '../shoots/unchecked.js';
+import { type Answers, answerFromFiles, type Calls } from './from-files.js';
 import { joinMessages, recordMessages } from './messages.js';
-import { intendedKindOf, type Pair, pairObjects } from './pairs.js';
-import { isUnchanged, reportProfiles, reportProfilesInGarden } from './profile-reports.js';
+import { isShoot, type Pair, pairObjects } from './pairs.js';
+import { reportProfilesInGarden } from './profile-reports.js';
 import { isAllowed, type Report, reportData } from './report.js';
 import { reportBlocks, reportComment } from './report-blocks.js';
 import type { Revision } from './revision.js';
-import {
-  type Assess,
-  reportShoot,
-  reportUnreadableFile,
-  type ShootReport,
-} from './shoot-reports.js';
+import { reportShoot, reportUnreadableFile, type ShootReport } from './shoot-reports.js';
+import { listUnreadParts, listUnreadProblems } from './unread.js';
 
 export interface PullRequest {
   /** Undefined if the garden is to be asked. */
@@ -47,52 +47,48 @@ async function buildReport(
 ): Promise<Report> {
   const { call, messages } = recordMessages(plainCall);
   const revisions = base === undefined ? [head] : [base, head];
-  const pairs = pairObjects(call, base, head);
-  const unreadable = listUnclaimedProblems(revisions, pairs);
-  if (pairs.length === 0 && unreadable.length === 0) throw nothingToCheck(call, revisions);
+  const stored = await readStoredObjects(call);
+  const pairs = pairObjects(call, { base, head, stored });
+  const claimed = new Set(pairs.map(({ problem }) => problem));
+  const unread = listUnreadProblems(base, head).filter((problem) => !claimed.has(problem));
+  if (pairs.length === 0 && unread.length === 0) throw nothingToCheck(call, revisions);
 
-  const profilePairs = pairs.filter((pair) => !isShoot(pair) && !isUnchanged(pair));
-  const changed = profilePairs
-    .filter(({ object, old }) => base !== undefined && old !== object)
-    .map(({ object }) => object);
-  const profiles = await readProfiles(call, head.objects, changed);
-  const assess: Assess = (shootCall, { object, old }) =>
+  const calls = { call, plainCall };
+  const files = { pairs, head: head.objects, stored, fromFlag: await readProfileFlag(call) };
+  const answers =
     base === undefined
-      ? assessInGarden(shootCall, object, options)
-      : assessFromFiles(shootCall, old, object, profiles, options);
+      ? await askGarden(calls, pairs, options)
+      : await answerFromFiles(calls, files, options);
 
-  const shootPairs = pairs.filter(isShoot);
-  const shoots: ShootReport[] = [];
-  for (const pair of shootPairs.filter(({ isRemoved }) => !isRemoved)) {
-    shoots.push(await reportShoot(plainCall, pair, assess));
-  }
-
-  const profileReports =
-    base === undefined
-      ? await reportProfilesInGarden(call, profilePairs, options)
-      : await reportProfiles({ call, profiles, head, options }, profilePairs);
-
+  const unchecked = [...listUnreadParts(base, head), ...answers.unchecked];
+  const removed = pairs.filter((pair) => isShoot(pair) && pair.isRemoved);
   return {
-    shoots: [...shoots, ...unreadable.map(reportUnreadableFile)],
-    removed: shootPairs
-      .filter(({ isRemoved }) => isRemoved)
-      .map(({ object }) => ({ title: formatShootName(object), where: object.where() })),
-    profiles: profileReports,
+    ...answers,
+    shoots: [...answers.shoots, ...unread.map(reportUnreadableFile)],
+    removed: removed.map(({ object, isOutside = false }) => ({
+      title: formatShootName(object),
+      where: object.where(),
+      isOutside,
+    })),
+    unchecked: grouped(unchecked, ({ code }) => code).map(([first]) => first),
     ...joinMessages([...revisions.map((revision) => revision.messages), messages]),
   };
 }
 
-const isShoot = ({ object }: Pair): boolean => intendedKindOf(object) === 'Shoot';
-
-/** Lists the problems of unreadable files that no pair reports already. */
-function listUnclaimedProblems(
-  revisions: readonly Revision[],
+async function askGarden(
+  { call, plainCall }: Calls,
   pairs: readonly Pair[],
-): readonly Problem[] {
-  const claimed = new Set(pairs.map(({ problem }) => problem));
-  return revisions
-    .flatMap(({ unreadable }) => [...unreadable.values()])
-    .filter((problem) => !claimed.has(problem));
+  options: JudgeShootOptions,
+): Promise<Answers> {
+  const shoots: ShootReport[] = [];
+  for (const pair of pairs.filter(isShoot)) {
+    const assess = (shootCall: Call) => assessInGarden(shootCall, pair.object, options);
+    shoots.push(await reportShoot(plainCall, pair, assess));
+  }
+  const profilePairs = pairs.filter((pair) => !isShoot(pair));
+  const profiles = await reportProfilesInGarden(call, profilePairs, options);
+  const unchecked = [...profiles.flatMap(({ answer }) => answer.unchecked), ...uncheckedInGarden];
+  return { shoots, profiles, order: [], split: [], unchecked };
 }
 
 function nothingToCheck({ flags }: Call, revisions: readonly Revision[]): Problem {
@@ -100,6 +96,6 @@ function nothingToCheck({ flags }: Call, revisions: readonly Revision[]): Proble
   return new Problem('WRONG_KIND', {
     where: revisions.flatMap(({ paths }) => paths).join(', '),
     detail: `the files contain no Shoot and no profile${scope}`,
-    help: 'pass the folders that hold the manifests, and add -R to read subfolders',
+    help: 'pass the folders that hold the manifests',
   });
 }

@@ -1,5 +1,5 @@
 // Answers for each profile that a pull request adds, changes or removes.
-import type { JudgeShootOptions } from '@gardener-inplace/validation';
+import type { FieldError, JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import {
@@ -8,14 +8,13 @@ import {
   exitCodeOf,
   type ProfileAnswer,
 } from '../profile-impact/answer.js';
-import { changesAgainst, hasSameSpec, readOthers } from '../profile-impact/command.js';
+import { changesAgainst } from '../profile-impact/command.js';
+import { isInTheWay } from '../profile-impact/findings.js';
 import { writeLine } from '../output/sanitize.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { checkObject } from '../validation/check-object.js';
-import { identityOf, indexObjects } from '../validation/identity.js';
 import { formatTitle, type Pair } from './pairs.js';
 import { describeFailure, type Failure, placeErrors, withFile } from './places.js';
-import type { Revision } from './revision.js';
 
 export interface ProfileReport {
   /** Such as `CloudProfile aws`. */
@@ -27,15 +26,15 @@ export interface ProfileReport {
 }
 
 /** What the profiles of a pull request are checked with. */
-export interface ProfileContext {
+interface ProfileContext {
   readonly call: Call;
   readonly profiles: Profiles;
-  readonly head: Revision;
+  /** All Shoots and profiles as they are after the change. */
+  readonly others: readonly FileObject[];
+  /** The earlier form of the Shoots that change. */
+  readonly oldShoots: readonly unknown[];
   readonly options: JudgeShootOptions;
 }
-
-export const isUnchanged = ({ object, old, isRemoved, problem }: Pair): boolean =>
-  !isRemoved && problem === undefined && old !== undefined && hasSameSpec(old, object);
 
 /** Whether a profile is among both the new and the old objects, and differs. */
 export const changesProfile = (
@@ -45,34 +44,35 @@ export const changesProfile = (
 
 export const hasPassed = ({ answer }: ProfileReport): boolean => exitCodeOf(answer) === 0;
 
+/** @param stuck The profiles that no order lets through, with their errors. */
 export async function reportProfiles(
   context: ProfileContext,
   pairs: readonly Pair[],
+  stuck: ReadonlyMap<Pair, readonly FieldError[]>,
 ): Promise<readonly ProfileReport[]> {
-  const { call, profiles, head, options } = context;
-  // `--cloudprofile` has been read already, and may name stdin.
-  const { cloudprofile: _read, ...flags } = call.flags;
-  const others = await readOthers({ ...call, flags }, [head.objects, profiles.fromFlag]);
+  const { call, others, oldShoots, options } = context;
+  const oldProfiles = pairs.flatMap(({ old }) => old ?? []);
 
-  // A profile that is new to the repository may already be in the garden.
-  const findStored = indexObjects(profiles.fromFlag);
-  const withStored = (pair: Pair): Pair => {
-    const stored = findStored(identityOf(pair.object.value));
-    const isChanged = !pair.old && stored && !hasSameSpec(stored, pair.object);
-    return isChanged ? { ...pair, old: stored } : pair;
-  };
-  const changes = pairs.map(withStored);
-  const oldProfiles = changes.flatMap(({ old }) => old ?? []);
+  async function assess(pair: Pair): Promise<ProfileAnswer> {
+    const { object, old } = pair;
+    if (old === undefined) {
+      return { ...buildEmptyAnswer(object), isNew: true, ...validateNewProfile(context, object) };
+    }
+    const change = { old, changed: object, others, oldProfiles, oldShoots };
+    const answer = await assessProfileChange(call, change, options);
+
+    // The answer is for the objects as they end up. Some of them cannot get there.
+    const known = new Set(answer.errors.map(({ detail }) => detail));
+    const blocking = (stuck.get(pair) ?? []).filter(
+      (error) => (isInTheWay(error) || error.rule === 'PROFILE-03') && !known.has(error.detail),
+    );
+    if (blocking.length === 0) return answer;
+    const errors = [...answer.errors, ...placeErrors(object, blocking)];
+    return { ...answer, allowed: false, errors };
+  }
 
   const reports: ProfileReport[] = [];
-  for (const pair of changes) {
-    const { object, old } = pair;
-    const assess = async (): Promise<ProfileAnswer> =>
-      old === undefined
-        ? { ...buildEmptyAnswer(object), isNew: true, ...validateNewProfile(context, object) }
-        : assessProfileChange(call, { old, changed: object, others, oldProfiles }, options);
-    reports.push(...(await reportProfile(pair, assess)));
-  }
+  for (const pair of pairs) reports.push(...(await reportProfile(pair, () => assess(pair))));
   return reports;
 }
 

@@ -4,17 +4,19 @@ import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { requireObjectsOfKind } from '../files/kinds.js';
 import { hasFolder } from '../files/list-files.js';
-import { collectObjects } from '../files/read-objects.js';
-import type { Problem } from '../problem/problem.js';
-import { mayBeShootOrProfile, readShootFiles } from '../shoots/each-shoot.js';
+import {
+  readRepository,
+  type Repository,
+  type UnreadableFile,
+} from '../repository/read-repository.js';
+import { readShootFiles } from '../shoots/read-shoots.js';
 import { type Messages, recordMessages } from './messages.js';
+import { placeOf } from './places.js';
 
-export interface Revision {
+export interface Revision extends Pick<Repository, 'objects' | 'wrappers' | 'renderers'> {
   readonly paths: readonly string[];
-  /** The Shoots and profiles, including those with a missing or misspelt kind. */
-  readonly objects: readonly FileObject[];
-  /** Why files could not be read, by their `pathInRevision`. */
-  readonly unreadable: ReadonlyMap<string, Problem>;
+  /** By their `pathInRevision`. */
+  readonly unreadable: ReadonlyMap<string, UnreadableFile>;
   /** What was printed while the files were read. */
   readonly messages: Messages;
 }
@@ -27,14 +29,14 @@ export async function readRevision(call: Call, paths: readonly string[]): Promis
     return { ...revisionOf(paths, objects), messages };
   }
 
-  const unreadable = new Map<string, Problem>();
-  const objects = await collectObjects(recordedCall, paths, mayBeShootOrProfile, {
-    mayBeEmpty: true,
-    mayHaveNoFiles: true,
-    onUnreadable: (file, problem) => unreadable.set(pathInRevision(paths, file), problem),
-  });
-  const wanted = objects.filter(({ value }) => mayBeShootOrProfile(value));
-  return { paths, objects: wanted, unreadable, messages };
+  // A pipeline may check out one branch inside the other, and save the stored Shoots there.
+  const { old = [], new: changed = [], shoots = [] } = call.flags;
+  const exclude = [old, changed, shoots].flat();
+  const repository = await readRepository(recordedCall, paths, { exclude, mayBeEmpty: true });
+  const unreadable = new Map(
+    Array.from(repository.unreadable, ([file, each]) => [pathInRevision(paths, file), each]),
+  );
+  return { ...repository, paths, unreadable, messages };
 }
 
 /**
@@ -45,6 +47,8 @@ export async function readRevision(call: Call, paths: readonly string[]): Promis
 export const revisionOf = (paths: readonly string[], objects: readonly FileObject[]): Revision => ({
   paths,
   objects: requireObjectsOfKind(objects, 'Shoot', 'CloudProfile', 'NamespacedCloudProfile'),
+  wrappers: [],
+  renderers: { remoteSources: new Set(), includedFiles: new Map() },
   unreadable: new Map(),
   messages: { warnings: [], notes: [] },
 });
@@ -52,3 +56,7 @@ export const revisionOf = (paths: readonly string[], objects: readonly FileObjec
 /** Returns the path by which the other revision knows the same file. */
 export const pathInRevision = ([root = '']: readonly string[], file: string): string =>
   relative(root, file);
+
+/** Does the same for the file of an object. */
+export const pathOf = ({ paths }: Revision, object: FileObject): string =>
+  pathInRevision(paths, placeOf(object).file);

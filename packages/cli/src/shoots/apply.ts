@@ -1,5 +1,5 @@
 // Computes what `kubectl apply` makes of a stored Shoot or profile, and a manifest.
-import type { ObjectMeta, Shoot } from '@gardener-inplace/api';
+import { type ObjectMeta, type Shoot, toPlain } from '@gardener-inplace/api';
 import { isRecord, parseJson, sameContent } from '@gardener-inplace/api/internal';
 import { checkStructure } from '@gardener-inplace/validation';
 import { stringAt } from '../validation/identity.js';
@@ -17,11 +17,15 @@ export interface Applicable {
  * Returns the object that `kubectl apply` asks the server to store. It keeps the fields that
  * neither the manifest nor the last applied configuration names.
  *
+ * @param lastApplied The previous manifest. Default: the one in the stored object's annotation.
  * @returns Undefined if the stored object has no last applied configuration, because nothing then
  *   shows which fields came from a manifest.
  */
-export function applyManifest<T extends Applicable>(stored: T, manifest: T): T | undefined {
-  const lastApplied = parseJson(lastAppliedText(stored));
+export function applyManifest<T extends Applicable>(
+  stored: T,
+  manifest: T,
+  lastApplied: unknown = parseJson(lastAppliedText(stored)),
+): T | undefined {
   if (!isRecord(lastApplied)) return undefined;
 
   const { [lastAppliedKey]: _copied, ...annotations } = manifest.metadata?.annotations ?? {};
@@ -29,7 +33,7 @@ export function applyManifest<T extends Applicable>(stored: T, manifest: T): T |
   const configuration = { ...manifest, metadata };
   // An unchanged configuration keeps its exact text. Gardener skips some checks if a request
   // changes nothing, not even this annotation.
-  const configurationText = sameContent(configuration, lastApplied)
+  const configurationText = sameContent(configuration, parseJson(lastAppliedText(stored)))
     ? lastAppliedText(stored)
     : JSON.stringify(configuration);
 
@@ -56,7 +60,32 @@ export function shootAfterApply(old: unknown, manifest: unknown): unknown {
   return applied === undefined ? manifest : withManifestPoolsFirst(applied, manifest);
 }
 
-/** Does the same for a well-formed profile. */
+/**
+ * Returns the Shoot to judge if the stored one is known. A field that neither manifest names keeps
+ * its stored value.
+ */
+export function shootAfterChange(
+  stored: Shoot,
+  previous: Shoot | undefined,
+  manifest: Shoot,
+): Shoot {
+  // A manifest may be an export, whose copies of what the server sets have no effect.
+  const lastApplied = previous && {
+    ...previous,
+    status: undefined,
+    metadata: withOwnMetadata(previous),
+  };
+  const desired = { ...manifest, metadata: withOwnMetadata(manifest) };
+  const applied = applyManifest(stored, desired, lastApplied) ?? applyManifest(stored, desired, {});
+  return withManifestPoolsFirst(applied ?? manifest, manifest);
+}
+
+function withOwnMetadata({ metadata }: Shoot): ObjectMeta {
+  const { name, namespace, labels, annotations } = metadata ?? {};
+  return toPlain<ObjectMeta>({ name, namespace, labels, annotations } as ObjectMeta);
+}
+
+/** Does the same as `shootAfterApply` for a profile. */
 export const profileAfterApply = <T extends Applicable>(old: T, manifest: T): T =>
   (needsMerge(old, manifest) ? applyManifest(old, manifest) : undefined) ?? manifest;
 

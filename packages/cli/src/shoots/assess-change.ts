@@ -1,13 +1,13 @@
 // Assesses the change of one Shoot for `impact`, from files or by a dry run in the garden.
 import type { Shoot } from '@gardener-inplace/api';
-import type { JudgeShootOptions } from '@gardener-inplace/validation';
+import { judgeShoot, type JudgeShootOptions } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { requireStructure, requireStructureAndWarn } from '../files/kinds.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { shootAfterApply } from './apply.js';
+import { shootAfterApply, shootAfterChange } from './apply.js';
 import { assessShootChange, type ShootChange } from './lost-features.js';
 import { findUnchecked, type Profiles, withProfileHelp } from './profiles.js';
 import { describeAssumedVersions, listShootVersions } from './shoot-files.js';
@@ -18,36 +18,70 @@ export interface Assessment {
   readonly shoot: Shoot;
 }
 
-/** Assesses a change with the plugin's own rules. Without `oldFile`, the Shoot is being created. */
+/** The forms of one Shoot. If it has only `object`, it is being created. */
+export interface ShootFiles {
+  /** The new manifest. */
+  readonly object: FileObject;
+  readonly old: FileObject | undefined;
+  /** The Shoot from `--shoots`. */
+  readonly stored?: FileObject | undefined;
+  /** Whether it has an old manifest that cannot be read. */
+  readonly isRepaired?: boolean;
+}
+
+export interface ProfileSources {
+  /** The profiles from which the old manifest got the versions that it leaves open. */
+  readonly before: Profiles;
+  /** The profiles at the time when the new manifest is applied. */
+  readonly after: Profiles;
+}
+
+const creationNote = 'no old Shoot has this name and namespace, so its creation is checked';
+const repairNote =
+  'the old manifest cannot be read, so the Shoot is checked as if it were new; pass the stored Shoot to be sure';
+
+/** Assesses a change with the plugin's own rules. */
 export function assessFromFiles(
   call: Call,
-  oldFile: FileObject | undefined,
-  newFile: FileObject,
-  profiles: Profiles,
+  files: ShootFiles,
+  profiles: ProfileSources,
   options: JudgeShootOptions,
 ): Assessment {
-  const old =
-    oldFile === undefined ? undefined : requireStructureAndWarn<Shoot>(call, oldFile, 'Shoot');
-  const shoot = requireStructure<Shoot>(newFile, 'Shoot');
-  const cloudProfile = profiles.ofShoot(newFile.value);
-  const review = reviewShoot(
-    { old: old ?? null, shoot: shootAfterApply(old, shoot), cloudProfile },
-    options,
-  );
-
-  const assumed = describeAssumedVersions(old, listShootVersions(review.old));
-  if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
-  if (old === undefined) {
-    writeLine(
-      call.stderr,
-      'note: no old Shoot has this name and namespace, so its creation is checked',
-    );
-  }
+  const { old, shoot } = readChange(call, files);
+  const cloudProfile = profiles.after.ofShoot(shoot);
+  const oldProfile = old && profiles.before.ofShoot(old);
+  const running =
+    old && oldProfile && oldProfile !== cloudProfile
+      ? judgeShoot({ old, shoot: old, cloudProfile: oldProfile }, options).old
+      : old;
+  const review = reviewShoot({ old: running ?? null, shoot, cloudProfile }, options);
   const change = {
     ...assessShootChange(review, withProfileHelp(review.errors)),
     ...findUnchecked(review),
   };
-  return { change, shoot: review.shoot };
+
+  const isOldUnknown = old === undefined && files.isRepaired === true;
+  const assumed = isOldUnknown
+    ? repairNote
+    : describeAssumedVersions(old, listShootVersions(review.old));
+  const note = assumed ?? (old === undefined ? creationNote : undefined);
+  if (note !== undefined) writeLine(call.stderr, `note: ${note}`);
+
+  const pools = isOldUnknown
+    ? change.pools.map((pool) => ({ ...pool, fate: 'undecided' as const }))
+    : change.pools;
+  return { change: { ...change, pools, ...(assumed && { assumed }) }, shoot: review.shoot };
+}
+
+/** Returns the Shoot that the garden has, and the one that it is asked to store. */
+function readChange(call: Call, { object, old, stored }: ShootFiles) {
+  const previous = old && requireStructureAndWarn<Shoot>(call, old, 'Shoot');
+  const manifest = requireStructure<Shoot>(object, 'Shoot');
+  if (stored === undefined) {
+    return { old: previous, shoot: shootAfterApply(previous, manifest) as Shoot };
+  }
+  const current = requireStructure<Shoot>(stored, 'Shoot');
+  return { old: current, shoot: shootAfterChange(current, previous, manifest) };
 }
 
 /** Assesses a change by sending it to the garden as a dry run. */

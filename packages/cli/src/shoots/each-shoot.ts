@@ -1,20 +1,12 @@
-// Reads the Shoots of `impact` and `next`, and runs `next` for each if the files hold several.
+// Finds out whether files hold several Shoots, and runs a command for each of them.
 import { groupBy } from '@gardener-inplace/api/internal';
-import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
-import {
-  findKindError,
-  hasLostKind,
-  requireObjectsOfKind,
-  structureProblem,
-} from '../files/kinds.js';
-import { readWantedObjects } from '../files/read-objects.js';
+import { requireObjectsOfKind } from '../files/kinds.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { identityOf, identityKey, stringAt } from '../validation/identity.js';
-import { isShootOrProfile } from './read-shoots.js';
+import { identityOf, identityKey } from '../validation/identity.js';
 import { chooseShoot, formatShootName, isInNamespace } from './shoot-files.js';
 
 /** The outcome of a command for one Shoot. It has either `answer` or `error`. */
@@ -82,39 +74,6 @@ export function shootBlocks<T>(
 
   const { where, detail, code, help } = error;
   return [[`shoot ${title} could not be checked:`, `  ${where}: ${detail} (${code}); ${help}`]];
-}
-
-/**
- * Reads the Shoots and profiles of the files. Unless the user names a Shoot, a Shoot with a missing
- * or misspelt kind is an error, because its change would otherwise pass unchecked.
- */
-export async function readShootFiles(
-  call: Call,
-  paths: readonly string[],
-  name: string | undefined,
-): Promise<readonly [FileObject, ...FileObject[]]> {
-  const objects = await readWantedObjects(call, paths, mayBeShootOrProfile);
-
-  const hasShoot = objects.some(({ value }) => value['kind'] === 'Shoot');
-  if (name !== undefined || !hasShoot) return objects;
-
-  for (const object of objects) {
-    const error = findShootKindError(object.value);
-    if (error !== undefined) throw structureProblem(object, error);
-  }
-  return objects;
-}
-
-export const mayBeShootOrProfile = (value: FileObject['value']): boolean =>
-  isShootOrProfile(value) || findShootKindError(value) !== undefined;
-
-/** Reports a missing or misspelt kind, but only in an object that may be meant as a Shoot. */
-export function findShootKindError(value: FileObject['value']): FieldError | undefined {
-  const mayBeShoot =
-    hasLostKind(value) ||
-    /shoot/i.test(stringAt(value, 'kind')) ||
-    stringAt(value, 'apiVersion').startsWith('core.gardener');
-  return mayBeShoot ? findKindError(value) : undefined;
 }
 
 /**

@@ -46,7 +46,7 @@ type NoteLine = Pick<ImpactNote, 'path' | 'detail'>;
 
 /** Formats a table of the pools, followed by one section for each kind of detail. */
 export function impactBlocks(change: ShootChange, isWide: boolean): readonly Block[] {
-  const { pools, errors, warnings = [] } = change;
+  const { pools, errors, warnings = [], assumed } = change;
   const refusal = section('The change is not allowed:', errors.map(errorLine));
   // A misspelt field reads as absent, so the table would show effects that the author never meant.
   if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) return refusal;
@@ -70,7 +70,7 @@ export function impactBlocks(change: ShootChange, isWide: boolean): readonly Blo
     ...section('Other changes:', noteLines(pools, listOtherChanges)),
     ...section(
       'The check is incomplete:',
-      warnings.map((warning) => `  ${warning}`),
+      [...warnings, ...(assumed === undefined ? [] : [assumed])].map((line) => `  ${line}`),
     ),
     ...refusal,
   ];
@@ -80,11 +80,11 @@ export function impactBlocks(change: ShootChange, isWide: boolean): readonly Blo
 export function formatVerdict({
   allowed,
   unresolved = [],
-}: Pick<ShootChange, 'allowed' | 'unresolved'>): string {
+  assumed,
+}: Pick<ShootChange, 'allowed' | 'unresolved'> & { readonly assumed?: unknown }): string {
   if (!allowed) return 'This change fails the check';
-  return unresolved.length === 0
-    ? 'This change is allowed'
-    : 'This change was checked only in part';
+  if (unresolved.length > 0) return 'This change was checked only in part';
+  return assumed ? 'This change is allowed if what runs is as assumed' : 'This change is allowed';
 }
 
 /** Formats an error for a section, after its place in a file if that is known. */
@@ -112,7 +112,7 @@ function isPoolUntouched(pool: PoolChange): boolean {
   return listReasons(pool, describeTrigger).length === 0 && listOtherChanges(pool).length === 0;
 }
 
-function poolTable({ pools, errors, warnings }: ShootChange): Block {
+function poolTable({ pools, errors, warnings, assumed }: ShootChange): Block {
   // An error that belongs to no pool blocks all of them.
   const poolErrors = pools.flatMap(({ blockedBy }) => blockedBy);
   const hasShootError = errors.length > poolErrors.length;
@@ -120,7 +120,11 @@ function poolTable({ pools, errors, warnings }: ShootChange): Block {
 
   const rows = pools.map(({ pool, fate, drains, blockedBy }) => {
     const isRefused = blockedBy.length > 0 || hasShootError;
-    return [pool, fateDescriptions[fate], String(drains), isRefused ? 'false' : withoutError];
+    const isGuess = assumed !== undefined && (fate === 'untouched' || fate === 'undecided');
+    const effect = isGuess
+      ? ['Unknown, because what runs is not known.', 'unknown']
+      : [fateDescriptions[fate], String(drains)];
+    return [pool, ...effect, isRefused ? 'false' : withoutError];
   });
   return table(['NAME', 'EFFECT', 'DRAINS', 'ALLOWED'], rows);
 }

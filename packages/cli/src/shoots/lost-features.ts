@@ -12,6 +12,8 @@ export interface PoolChange extends PoolImpact {
 
 export interface ShootChange extends ShootImpact, Unchecked {
   readonly pools: readonly PoolChange[];
+  /** Says what had to be guessed about the Shoot as it runs today. Absent if nothing was. */
+  readonly assumed?: string;
 }
 
 /**

@@ -42,7 +42,7 @@ export function maintenanceBlocks(
     ...(isWide ? [] : windowBlocks(shoot, known)),
     ...(operations.length === 0 ? [] : [operations]),
     ...section(
-      'Maintenance will fail for these versions. Ask for a successor in the CloudProfile, or move the pool yourself:',
+      'Maintenance will fail for these versions. Ask for a change of the CloudProfile, or move the pool yourself:',
       listVersionsWithoutSuccessor(known),
     ),
     ...section(
@@ -136,7 +136,8 @@ function updateTable(shoot: Shoot, versions: readonly MaintainedVersion[], isWid
   return table(['POOL', 'COMPONENT', 'VERSION', 'NEXT', ...ifWide('WHEN'), 'BECAUSE'], rows);
 }
 
-function describeReason({ reason, drains, blockedBy }: MaintenanceUpdate): string {
+function describeReason({ reason, drains, blockedBy, obstacles }: MaintenanceUpdate): string {
+  if (obstacles?.some(({ code }) => code === 'machineType')) return 'a machine type is not offered';
   const text = reasonTexts[reason];
   if (blockedBy.length > 0) return `${text}; will be refused`;
   return drains ? `${text}; drains the nodes` : text;
@@ -169,7 +170,11 @@ function listVersionsWithoutSuccessor(versions: readonly MaintainedVersion[]): r
   const lines = versions.flatMap((maintained) =>
     listUpdates(maintained)
       .filter(({ to }) => to === undefined)
-      .map(({ from }) => `  ${componentOf(maintained)} ${from}`),
+      .flatMap(({ from, obstacles = [] }) =>
+        obstacles.map(
+          ({ detail, help }) => `  ${componentOf(maintained)} ${from}: ${detail}; ${help}`,
+        ),
+      ),
   );
   return [...new Set(lines)];
 }

@@ -1,17 +1,28 @@
 // `kubectl inplace impact` for one Shoot.
-import type { JudgeShootOptions } from '@gardener-inplace/validation';
+import type { JudgeShootOptions, UncheckedPart } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { print } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { listSome } from '../output/summarize.js';
-import { Problem } from '../problem/problem.js';
-import type { ImpactFiles } from '../profile-impact/command.js';
+import {
+  changesAgainst,
+  type ImpactFiles,
+  joinSources,
+  readStoredObjects,
+} from '../profile-impact/command.js';
 import { identityKey } from '../validation/identity.js';
 import { type Assessment, assessFromFiles, assessInGarden } from './assess-change.js';
 import { formatVerdict, impactBlocks } from './impact-blocks.js';
-import { readProfiles } from './profiles.js';
-import { chooseShoot, findOldShoot, formatShootName, isInNamespace } from './shoot-files.js';
+import { createProfiles, readProfileFlag } from './profiles.js';
+import {
+  chooseShoot,
+  createStoredFinder,
+  findOldShoot,
+  formatShootName,
+  isInNamespace,
+} from './shoot-files.js';
+import { isStored, uncheckedBlocks, uncheckedForShoots, uncheckedInGarden } from './unchecked.js';
 
 const maxListedShoots = 20;
 
@@ -21,19 +32,15 @@ export async function answerForShoot(
   files: ImpactFiles,
   options: JudgeShootOptions,
 ): Promise<number> {
-  if (call.flags.shoots !== undefined) {
-    throw new Problem('USAGE', {
-      where: 'kubectl inplace impact',
-      detail: '--shoots needs a profile that changes',
-      help: 'pass the profile with --old and --new, or leave out --shoots',
-    });
-  }
-
-  const { change } = await assess(call, files, options);
+  const { change, unchecked } = await assess(call, files, options);
+  const blocks = (isWide: boolean) => [
+    ...impactBlocks(change, isWide),
+    ...uncheckedBlocks(unchecked),
+  ];
   print(call, {
-    data: change,
-    blocks: ({ isWide }) => impactBlocks(change, isWide),
-    comment: () => ({ title: formatVerdict(change), summary: impactBlocks(change, false) }),
+    data: { ...change, unchecked },
+    blocks: ({ isWide }) => blocks(isWide),
+    comment: () => ({ title: formatVerdict(change), summary: blocks(false) }),
   });
   return change.allowed ? 0 : 1;
 }
@@ -42,14 +49,27 @@ async function assess(
   call: Call,
   { objects, oldObjects }: ImpactFiles,
   options: JudgeShootOptions,
-): Promise<Assessment> {
-  const manifest = chooseShoot(call, objects, call.positionals[0]);
-  if (oldObjects === undefined) return assessInGarden(call, manifest, options);
+): Promise<Assessment & { readonly unchecked: readonly UncheckedPart[] }> {
+  const object = chooseShoot(call, objects, call.positionals[0]);
+  if (oldObjects === undefined) {
+    return { ...(await assessInGarden(call, object, options)), unchecked: uncheckedInGarden };
+  }
 
-  const profiles = await readProfiles(call, objects);
-  const old = findOldShoot(call, oldObjects, manifest);
+  const storedObjects = await readStoredObjects(call);
+  const fromFlag = await readProfileFlag(call);
+  const after = createProfiles(call, fromFlag, joinSources([objects, storedObjects]));
+  const old = findOldShoot(call, oldObjects, object);
   warnOfOtherShoots(call, oldObjects, old);
-  return assessFromFiles(call, old, manifest, profiles, options);
+
+  // With a name as the argument, the files may change a profile too.
+  const oldProfiles = oldObjects.filter(changesAgainst(objects));
+  const before =
+    oldProfiles.length > 0 ? createProfiles(call, fromFlag, objects, oldProfiles) : after;
+  const stored = createStoredFinder(call, storedObjects)(object);
+  return {
+    ...assessFromFiles(call, { object, old, stored }, { before, after }, options),
+    unchecked: uncheckedForShoots(stored === undefined && !isStored(old)),
+  };
 }
 
 /** The old file may be a dump of the garden, but also a branch whose other Shoots were deleted. */

@@ -27,8 +27,6 @@ import { readShootsAndProfiles } from './read-shoots.js';
 
 /** Looks up profiles in the files of a call. A `Problem` names what is missing from them. */
 export interface Profiles {
-  /** The profiles from `--cloudprofile`, which may name stdin and so is read only once. */
-  readonly fromFlag: readonly FileObject[];
   /**
    * Returns the profile to pass to the judge, which refuses one that the Shoot does not name. That
    * is the named profile, or else the only one from `--cloudprofile`.
@@ -60,8 +58,10 @@ interface Catalog {
   readonly copies: ReadonlyMap<string, readonly FileObject[]>;
   /** The profile from the flag, if there is only one apart from its parent. */
   readonly onlyProfile: FileObject | undefined;
-  /** Each profile is resolved once, so that its warnings are printed once. */
-  readonly resolved: Map<FileObject, CloudProfile | undefined>;
+  /** Each profile is checked once, so that its warnings are printed once. */
+  readonly checked: Set<FileObject>;
+  /** A merged profile is as large as its parent, so only the last one is kept. */
+  lastMerged?: { readonly object: FileObject; readonly profile: CloudProfile | undefined };
 }
 
 const profileKinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
@@ -71,18 +71,26 @@ const profileKinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
  *
  * @param otherObjects The other objects of the call. The folder or file of a Shoot often holds its
  *   profile too.
- * @param changed The profiles that a pull request changes. A copy from the flag is out of date.
  */
-export async function readProfiles(
+export const readProfiles = async (
   call: Call,
   otherObjects: readonly FileObject[] = [],
-  changed: readonly FileObject[] = [],
-): Promise<Profiles> {
+): Promise<Profiles> => createProfiles(call, await readProfileFlag(call), otherObjects);
+
+/** Call it only once, because the flag may name stdin. */
+export async function readProfileFlag(call: Call): Promise<readonly FileObject[]> {
   const paths = call.flags.cloudprofile;
-  const fromFlag =
-    paths === undefined
-      ? []
-      : requireObjectsOfKind(await readShootsAndProfiles(call, paths), ...profileKinds);
+  if (paths === undefined) return [];
+  return requireObjectsOfKind(await readShootsAndProfiles(call, paths), ...profileKinds);
+}
+
+/** @param changed The profiles that a pull request changes. A copy from the flag is out of date. */
+export function createProfiles(
+  call: Call,
+  fromFlag: readonly FileObject[],
+  otherObjects: readonly FileObject[],
+  changed: readonly FileObject[] = [],
+): Profiles {
   const all = [
     ...changed.filter(isWellFormedProfile),
     ...fromFlag,
@@ -95,11 +103,10 @@ export async function readProfiles(
     find,
     copies: groupBy(fromFlag.length > 0 ? fromFlag : all, ({ value }) => identityKey(value)),
     onlyProfile: findOnlyProfile(fromFlag, find),
-    resolved: new Map(),
+    checked: new Set(),
   };
 
   return {
-    fromFlag,
     ofShoot: (shoot) => findProfileOfShoot(catalog, shoot),
     parentOf: (namespaced) =>
       lookUpProfile(catalog, parentReference(namespaced)) ?? resolveOnlyProfile(catalog),
@@ -182,23 +189,30 @@ function requireProfile(catalog: Catalog, object: FileObject): CloudProfile {
  * parent in the files nor a status.
  */
 function resolveProfile(catalog: Catalog, object: FileObject): CloudProfile | undefined {
-  const { resolved } = catalog;
-  if (!resolved.has(object)) resolved.set(object, buildEffectiveProfile(catalog, object));
-  return resolved.get(object);
+  const { call, checked } = catalog;
+  if (!checked.has(object)) {
+    warnOfDifferingCopy(catalog, object);
+    requireStructureAndWarn(
+      call,
+      object,
+      isNamespaced(object) ? 'NamespacedCloudProfile' : 'CloudProfile',
+    );
+    checked.add(object);
+  }
+  if (!isNamespaced(object)) return object.value as CloudProfile;
+
+  if (catalog.lastMerged?.object !== object) {
+    catalog.lastMerged = {
+      object,
+      profile: merge(catalog, object.value as NamespacedCloudProfile),
+    };
+  }
+  return catalog.lastMerged.profile;
 }
 
-function buildEffectiveProfile(catalog: Catalog, object: FileObject): CloudProfile | undefined {
-  const { call, find } = catalog;
-  warnOfDifferingCopy(catalog, object);
-  if (!isNamespaced(object)) return requireStructureAndWarn(call, object, 'CloudProfile');
-  const namespaced = requireStructureAndWarn<NamespacedCloudProfile>(
-    call,
-    object,
-    'NamespacedCloudProfile',
-  );
-
+function merge(catalog: Catalog, namespaced: NamespacedCloudProfile): CloudProfile | undefined {
   // The parent is preferred, because the status does not show edits that were not applied yet.
-  const parent = find(parentReference(namespaced));
+  const parent = catalog.find(parentReference(namespaced));
   if (parent !== undefined) return mergeCloudProfile(requireProfile(catalog, parent), namespaced);
   return readMergedProfile(namespaced);
 }

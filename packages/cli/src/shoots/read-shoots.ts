@@ -1,16 +1,48 @@
-// Reads Shoots and their profiles from files that may also hold other objects.
-import type { FileObject } from '../files/file-object.js';
+// Reads Shoots and their profiles for a command that needs all of them to be readable.
+import { type FileObject, noObject } from '../files/file-object.js';
+import { structureProblem } from '../files/kinds.js';
 import type { FileSource } from '../files/list-files.js';
-import { readWantedObjects } from '../files/read-objects.js';
+import { withoutCopies } from '../files/read-objects.js';
+import { findShootKindError, readRepository } from '../repository/read-repository.js';
 
-/** Reads Shoots and profiles. The result also has the first object of each other kind. */
-export function readShootsAndProfiles(
+type Objects = readonly [FileObject, ...FileObject[]];
+
+/**
+ * Reads Shoots and profiles. The result also has the first object of each other kind.
+ *
+ * @throws Problem for a file that cannot be read and may hold one, or if there is no object.
+ */
+export async function readShootsAndProfiles(
   source: FileSource,
   paths: readonly string[],
-): Promise<readonly FileObject[]> {
-  return readWantedObjects(source, paths, isShootOrProfile);
+): Promise<Objects> {
+  const { objects, others, unreadable } = await readRepository(source, paths);
+  const problems = [...unreadable.values()];
+  const lost = problems.find(({ mayHoldShoot }) => mayHoldShoot);
+  if (lost !== undefined) throw lost.problem;
+
+  const [first, ...rest] = [...withoutCopies(objects), ...others];
+  if (first === undefined) throw problems[0]?.problem ?? noObject(paths.join(', '));
+  return [first, ...rest];
 }
 
-/** Whether an object is a Shoot, or a profile that a Shoot can name. */
-export const isShootOrProfile = ({ kind }: FileObject['value']): boolean =>
-  kind === 'Shoot' || kind === 'CloudProfile' || kind === 'NamespacedCloudProfile';
+/**
+ * Does the same. Unless the user names a Shoot, a Shoot with a missing or misspelt kind is an
+ * error, because its change would otherwise pass unchecked.
+ */
+export async function readShootFiles(
+  source: FileSource,
+  paths: readonly string[],
+  name: string | undefined,
+): Promise<Objects> {
+  const objects = await readShootsAndProfiles(source, paths);
+
+  const hasShoot = objects.some(({ value }) => value['kind'] === 'Shoot');
+  if (name !== undefined || !hasShoot) return objects;
+
+  for (const object of objects) {
+    const error = findShootKindError(object.value);
+    if (error !== undefined) throw structureProblem(object, error);
+  }
+  return objects;
+}

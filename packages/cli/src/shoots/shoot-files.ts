@@ -5,7 +5,13 @@ import type { FileObject } from '../files/file-object.js';
 import { requireObjectsOfKind } from '../files/kinds.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { findObject, identityKey, identityOf, stringAt } from '../validation/identity.js';
+import {
+  findObject,
+  identityKey,
+  identityOf,
+  indexObjects,
+  stringAt,
+} from '../validation/identity.js';
 
 const maxListedShoots = 20;
 
@@ -78,6 +84,29 @@ export function findOldShoot(
     writeLine(stderr, `warning: ${copy.where()}: ignoring a second Shoot ${formatShootName(copy)}`);
   }
   return match;
+}
+
+/**
+ * Returns a function that finds the stored form of a manifest among the objects from `--shoots`.
+ * It warns of a Shoot that they lack, or have in several namespaces.
+ */
+export function createStoredFinder(
+  { flags, stderr }: Call,
+  stored: readonly FileObject[],
+): (manifest: FileObject, options?: { readonly isNew: boolean }) => FileObject | undefined {
+  const find = indexObjects(stored);
+  return (manifest, { isNew } = { isNew: false }) => {
+    const identity = identityOf(manifest.value);
+    const match = find({ ...identity, namespace: identity.namespace || (flags.namespace ?? '') });
+    if (match === undefined && stored.length > 0 && !isNew && identity.kind === 'Shoot') {
+      const name = formatShootName(manifest);
+      writeLine(
+        stderr,
+        `warning: --shoots has no single Shoot ${name}, so its old manifest stands in`,
+      );
+    }
+    return match;
+  };
 }
 
 const isSameShoot = (a: FileObject, b: FileObject): boolean =>

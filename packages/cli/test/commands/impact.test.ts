@@ -15,6 +15,13 @@ const impact = (changed: string, ...words: readonly string[]) =>
     ...words,
   ]);
 
+const unchecked = [
+  '',
+  'Not checked:',
+  '  What really runs: maintenance may have moved a Shoot on from its manifest. Pass the stored Shoots with --shoots.',
+  "  Most of a Shoot's providerConfig, and what only Gardener checks, such as networking, DNS and quotas.",
+];
+
 describe('impact', () => {
   it('tells what a change does to each pool', async () => {
     expect(await impact('shoot-next.yaml')).toEqual({
@@ -27,6 +34,7 @@ describe('impact', () => {
         'What changes:',
         '  pools auto, hand: the Kubernetes minor version changes',
         '  pools auto, hand: the machine image version changes',
+        ...unchecked,
       ),
       stderr: '',
     });
@@ -45,6 +53,7 @@ describe('impact', () => {
         'NAME   EFFECT                     DRAINS   ALLOWED',
         'auto   No update is rolled out.   false    true',
         'hand   No update is rolled out.   false    true',
+        ...unchecked,
       ),
     });
   });

@@ -2,7 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from '@jest/globals';
+import { stringify } from 'yaml';
 import { runCommand } from '../run-command.js';
+import { shoot } from '../shoots.js';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -75,11 +77,6 @@ it.each([
   'validate -f DIR',
   'validate DIR/a.yaml DIR/kustomization.yaml',
   'validate -f DIR/a.yaml --old DIR',
-  'validate -f DIR/a.yaml --cloudprofile DIR',
-  'impact --old DIR --new DIR',
-  'impact -f DIR',
-  'next -f DIR',
-  'path -f DIR --to 1.35',
   'status -f DIR',
   'explain a -f DIR',
   'plan -f DIR',
@@ -96,6 +93,21 @@ it.each([
     stdout: '',
     stderr: expect.stringContaining(`help: pass the output of \`kubectl kustomize ${folder}\``),
   });
+});
+
+it.each([
+  'validate -f DIR/a.yaml --cloudprofile DIR',
+  'impact --old DIR --new DIR',
+  'impact -f DIR',
+  'next -f DIR',
+  'path -f DIR --to 1.35',
+])('%s asks for it only if the kustomization has a Shoot', async (line) => {
+  async function stderrWith(files: Files): Promise<string> {
+    const folder = folderWith({ ...listing('namespace: prod'), ...files });
+    return (await runCommand(line.split(' ').map((word) => word.replace('DIR', folder)))).stderr;
+  }
+  expect(await stderrWith({ 'a.yaml': stringify(shoot()) })).toContain('NOT_RENDERED');
+  expect(await stderrWith({})).toContain('WRONG_KIND');
 });
 
 it('refuses a Helm chart', async () => {

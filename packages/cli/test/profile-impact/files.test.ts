@@ -52,7 +52,7 @@ describe('impact with two profiles', () => {
         version('12.0.0', { from: '11.0.0' }),
       ),
       0,
-      /forced: os 10\.1\.0 -> 11\.0\.0 \(drains\) -> 12\.0\.0 \(drains\), from 2027-01-01/,
+      /10\.1\.0 -> 11\.0\.0 \(drains\), from 2027-01-01[^]*11\.0\.0 -> 12\.0\.0 \(drains\), from 2027-03-01/,
     ],
     [
       'lets the only version in reach expire',
@@ -60,8 +60,8 @@ describe('impact with two profiles', () => {
         ...version('11.0.0'),
         classification: 'preview',
       }),
-      0,
-      /but makes the maintenance of 1 pool fail[^]*os 10\.1\.0 -> no successor \(fails\)/,
+      1,
+      /maintenance of 1 pool fail[^]*os 10\.1\.0 -> no successor \(fails\).*\n +os 11\.0\.0 is a preview\n +To do: classify/,
     ],
     [
       'adds a step',
@@ -88,14 +88,6 @@ describe('impact with two profiles', () => {
     expect([code, stdout]).toEqual([0, expect.stringMatching(/in place, stranded +1 +1\n/)]);
     expect(stdout).not.toContain('shop/a');
     expect((await compare(stranding, later, [shop], '-o', 'wide')).stdout).toContain('shop/a');
-  });
-
-  it('keeps the summary short, and names a cause once for each project', async () => {
-    const shoots = Array.from({ length: 60 }, (_, n) => shootOn('10.1.0', `p${n % 30}/s${n}`));
-    const lines = (await compare(stored, stranding, shoots)).stdout.split('\n');
-    expect(lines.indexOf('What gets worse:')).toBeLessThan(20);
-    expect(lines).toContain('  60 pools stranded: os 10.1.0 cannot reach 11.0.0');
-    expect(lines).toContain('    s7/a, s37/a');
   });
 
   it.each([

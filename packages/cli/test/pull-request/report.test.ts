@@ -1,54 +1,8 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { stringify } from 'yaml';
 import { offering, own, shootOn, usesOwn, version } from '../profile-impact/objects.js';
-import { runCommand } from '../run-command.js';
 import { onImage, profile, shoot, withFiles } from '../shoots.js';
+import { compare, type Files, jsonOf, named } from './branches.js';
 
-/** The files of a folder, without their ending. A string is the text of the file. */
-type Files = Readonly<Record<string, object | string>>;
-
-/** Compares two folders. The output names them `base` and `head`. */
-async function compare(base: Files, head: Files, ...words: readonly string[]) {
-  const root = await mkdtemp(join(tmpdir(), 'cli-pull-request-'));
-  try {
-    for (const [side, files] of Object.entries({ base, head, '.': { metal: profile() } })) {
-      await mkdir(join(root, side), { recursive: true });
-      for (const [name, content] of Object.entries<object | string>(files)) {
-        const path = join(root, side, `${name}.yaml`);
-        await mkdir(dirname(path), { recursive: true });
-        await writeFile(path, typeof content === 'string' ? content : stringify(content));
-      }
-    }
-    const folders = ['--old', join(root, 'base'), '--new', join(root, 'head')];
-    const reference = 'metal' in head ? [] : ['--cloudprofile', join(root, 'metal.yaml')];
-    const { code, stdout, stderr } = await runCommand([
-      'impact',
-      ...folders,
-      ...reference,
-      ...words,
-    ]);
-    return { code, stdout: stdout.replaceAll(`${root}/`, ''), stderr };
-  } finally {
-    await rm(root, { recursive: true });
-  }
-}
-
-async function jsonOf(base: Files, head: Files, ...words: readonly string[]) {
-  const { code, stdout } = await compare(base, head, '-o', 'json', ...words);
-  return { code, ...JSON.parse(stdout) };
-}
-
-const named = (
-  name: string,
-  object: object = shoot(),
-  namespace: string | null = 'garden-dev',
-) => ({
-  ...object,
-  metadata: { name, ...(namespace && { namespace }) },
-});
 const minor = { kubernetes: { version: '1.34.2' } };
 const prod = named('prod');
 const dev = named('dev');
@@ -119,21 +73,23 @@ describe('the JSON for two folders', () => {
       'bad YAML in the base',
       { dev, prod: 'a: [' },
       { dev, prod },
-      1,
-      ['dev true', 'prod false'],
+      0,
+      ['dev true', 'prod true'],
       [],
     ],
     [
       'a new file with bad YAML',
       { dev, prod },
-      { dev, x: 'a: [' },
+      { dev, x: 'kind: Shoot\na: [' },
       1,
       ['dev true', ' false'],
       ['garden-dev/prod'],
     ],
   ])('has one shape with %s', async (_, base, head, exitCode, verdicts, removed) => {
     const { code, ...json } = await jsonOf(base, head);
-    expect(Object.keys(json).join(' ')).toBe('allowed shoots removed profiles warnings notes');
+    expect(Object.keys(json).join(' ')).toBe(
+      'allowed shoots removed profiles warnings notes order split unchecked',
+    );
     expect([code, json.allowed, json.removed]).toEqual([exitCode, exitCode === 0, removed]);
 
     const entries: readonly { shoot: string; allowed: boolean }[] = json.shoots;
@@ -161,9 +117,8 @@ describe('the JSON for two folders', () => {
 
   it('has the warnings and notes', async () => {
     const limited = shoot({}, { machineControllerManager: { machineDrainTimeout: '10m' } });
-    expect(await jsonOf({ empty: '' }, { shop: limited, 'sub/dev': dev })).toMatchObject({
+    expect(await jsonOf({ empty: '' }, { shop: limited })).toMatchObject({
       warnings: [expect.stringMatching(/^base\/empty.yaml: the file is empty/)],
-      notes: [expect.stringMatching(/^skipping the folder head\/sub/)],
       shoots: [
         {
           warnings: [expect.stringMatching(/^pool a: a drain deletes protected pods after 10m/)],
@@ -177,7 +132,6 @@ describe('the JSON for two folders', () => {
     ['two empty folders', {}, {}, [], 'WRONG_KIND'],
     ['only other kinds', { secret }, { secret }, [], 'WRONG_KIND'],
     ['another namespace', { dev }, { dev }, ['-n', 'garden-b'], 'WRONG_KIND'],
-    ['a base that has only subfolders', { 'sub/dev': dev }, { dev }, [], 'NO_OBJECT'],
     ['a mistyped base', {}, { dev }, ['--old', 'no-such-folder'], 'FILE_UNREADABLE'],
     ['a mistyped head', { dev }, {}, ['--new', 'no-such-folder'], 'FILE_UNREADABLE'],
   ])('is not printed for %s', async (_, base, head, words, problem) => {
@@ -292,7 +246,7 @@ describe('the text and the comment', () => {
     const text = await compare({ dev, prod }, { dev });
     const comment = await compare({ dev, prod }, { dev }, '-o', 'markdown');
     expect(text.stdout).toMatch(
-      /^Warning: the change deletes.*\n {2}garden-dev\/prod \(base\/prod/,
+      /^Warning: the change deletes.*\n {2}garden-dev\/prod \(base\/prod/m,
     );
     expect(comment.stdout).toMatch(
       /^### Warning: this change deletes 1 Shoot\n\n.*\n\n\* garden-dev\/prod/,
@@ -311,7 +265,7 @@ describe('the text and the comment', () => {
     ],
     [{}, { ...asleep, ...minor }, /Going into hibernation: garden-dev\/shop\n.* 0 of 1/],
     [asleep, {}, /Waking up from hibernation: garden-dev\/shop/],
-    [asleep, asleep, /^No effect on the nodes of: garden-dev\/shop/],
+    [asleep, asleep, /^No effect on the nodes of: garden-dev\/shop/m],
     [
       confined,
       { ...confined, ...maxPods },

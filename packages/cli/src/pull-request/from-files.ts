@@ -1,0 +1,120 @@
+// Judges a pull request from its files, in the order in which it would be applied.
+import type { FieldError, JudgeShootOptions } from '@gardener-inplace/validation';
+import type { Call } from '../command-line/command.js';
+import type { FileObject } from '../files/file-object.js';
+import { isInTheWay } from '../profile-impact/findings.js';
+import { assessFromFiles } from '../shoots/assess-change.js';
+import type { Profiles } from '../shoots/profiles.js';
+import { isStored, uncheckedForShoots } from '../shoots/unchecked.js';
+import { indexObjects, stringAt } from '../validation/identity.js';
+import {
+  collectChanges,
+  listProfileChanges,
+  listProfilesAfter,
+  listShootsAfter,
+  type PullRequestFiles,
+} from './landscape.js';
+import { type Changes, findOrder, type Order, profilesWhile } from './order.js';
+import { currentOf, formatTitle, isShoot, isTouched, type Pair } from './pairs.js';
+import { reportProfiles } from './profile-reports.js';
+import type { Action, Report } from './report.js';
+import { reportShoot, type ShootReport } from './shoot-reports.js';
+
+export type Answers = Pick<Report, 'shoots' | 'profiles' | 'order' | 'split' | 'unchecked'>;
+
+export interface Calls {
+  /** Its messages go into the report. */
+  readonly call: Call;
+  /** For the Shoots, which record their own. */
+  readonly plainCall: Call;
+}
+
+export async function answerFromFiles(
+  { call, plainCall }: Calls,
+  files: PullRequestFiles,
+  options: JudgeShootOptions,
+): Promise<Answers> {
+  const profileChanges = listProfileChanges(files);
+  const changes = collectChanges(files, profileChanges);
+  const order = findOrder(call, changes, options);
+  const { before, after, atTurnOf } = createStates(call, changes, order);
+
+  const reports = new Map<Pair, ShootReport>();
+  for (const pair of files.pairs.filter((each) => isShoot(each) && !each.isRemoved)) {
+    const assess = (shootCall: Call) =>
+      assessFromFiles(shootCall, pair, { before, after: atTurnOf(pair) }, options);
+    reports.set(pair, await reportShoot(plainCall, pair, assess));
+  }
+
+  const { shoots, oldShoots } = listShootsAfter(files, reports);
+  const others = [...listProfilesAfter(changes), ...shoots];
+  const context = { call, profiles: after, others, oldShoots, options };
+  const profiles = await reportProfiles(context, profileChanges, order.stuck);
+
+  const hasManifests = [...reports.keys()].some(
+    ({ old, stored }) => stored === undefined && old !== undefined && !isStored(old),
+  );
+  const unchecked = [
+    ...uncheckedForShoots(hasManifests),
+    ...profiles.flatMap(({ answer }) => answer.unchecked),
+  ];
+  return {
+    shoots: [...reports.values()],
+    profiles,
+    order: order.steps.map((step) => step.map(describeAction)),
+    split: adviseSplit(order, changes, reports),
+    unchecked,
+  };
+}
+
+/** The profiles before the change, after it, and at the time when a Shoot is applied. */
+function createStates(call: Call, changes: Changes, { waitingFor }: Order) {
+  const after = profilesWhile(call, changes, new Set());
+  const states = new Map<number, Profiles>([[0, after]]);
+  // Profiles only ever stop waiting, so their number identifies a state.
+  function stateWhile(waiting: ReadonlySet<Pair>): Profiles {
+    const state = states.get(waiting.size) ?? profilesWhile(call, changes, waiting);
+    states.set(waiting.size, state);
+    return state;
+  }
+  const before = stateWhile(new Set(changes.profiles));
+
+  function atTurnOf(pair: Pair): Profiles {
+    if (isTouched(pair)) return stateWhile(waitingFor.get(pair) ?? new Set());
+    // The profile of a Shoot that stays may be new to the repository.
+    return before.ofShoot(pair.object.value) === undefined ? after : before;
+  }
+  return { before, after, atTurnOf };
+}
+
+const describeAction = ({ object, isRemoved }: Pair): Action => ({
+  action: isRemoved ? 'delete' : 'apply',
+  object: formatTitle(object),
+});
+
+/** A split helps if all that is in a profile's way would move, but needs the profile for that. */
+function adviseSplit(
+  { stuck }: Order,
+  changes: Changes,
+  reports: ReadonlyMap<Pair, ShootReport>,
+): Report['split'] {
+  const movingShoots = changes.shoots.filter((pair) => reports.get(pair)?.change.allowed);
+  const moving = [...changes.profiles, ...movingShoots];
+  const findMoving = indexObjects(moving.flatMap((pair) => currentOf(pair) ?? []));
+
+  function findUser(error: FieldError): FileObject | undefined {
+    if (!isInTheWay(error)) return undefined;
+    const shoot = stringAt(error.params, 'shoot');
+    return findMoving({
+      kind: shoot === '' ? 'NamespacedCloudProfile' : 'Shoot',
+      namespace: stringAt(error.params, 'namespace'),
+      name: shoot || stringAt(error.params, 'profile'),
+    });
+  }
+
+  return [...stuck].flatMap(([{ object }, errors]) => {
+    const users = errors.flatMap((error) => findUser(error) ?? []);
+    if (users.length < errors.length) return [];
+    return [{ profile: formatTitle(object), users: [...new Set(users.map(formatTitle))] }];
+  });
+}

@@ -1,0 +1,67 @@
+// Reads what the objects of Flux and Argo CD do to the files that they apply.
+import { isRecord } from '@gardener-inplace/api/internal';
+import type { FileObject } from '../files/file-object.js';
+import { stringAt } from '../validation/identity.js';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** One source of an object of Flux or Argo CD. */
+export interface Delivery {
+  /** The folder that it applies, from the root of its repository. Undefined for a chart. */
+  readonly path: string | undefined;
+  /** What it does to the objects, in the form of a kustomization. */
+  readonly fields: Fields;
+  /** The command that prints the objects as they are applied. */
+  readonly command: string;
+}
+
+const fluxFields = [
+  'patches',
+  'patchesStrategicMerge',
+  'patchesJson6902',
+  'components',
+  'targetNamespace',
+  'namePrefix',
+  'nameSuffix',
+  'commonMetadata',
+  'postBuild',
+];
+
+/** Returns an empty list for an object of any other kind. */
+export function listDeliveries(object: FileObject['value']): readonly Delivery[] {
+  const [group] = stringAt(object, 'apiVersion').split('/');
+  const spec = fieldsAt(object, 'spec');
+  switch (`${stringAt(object, 'kind')}.${group}`) {
+    case 'Kustomization.kustomize.toolkit.fluxcd.io': {
+      const fields = Object.fromEntries(fluxFields.map((name) => [name, spec[name]]));
+      return [{ path: stringAt(spec, 'path'), fields, command: 'flux build kustomization' }];
+    }
+    case 'HelmRelease.helm.toolkit.fluxcd.io': {
+      const fields = { values: spec['values'], postRenderers: spec['postRenderers'] };
+      return [{ path: undefined, fields, command: 'helm template' }];
+    }
+    case 'Application.argoproj.io':
+      return listArgoSources(spec);
+    case 'ApplicationSet.argoproj.io':
+      return listArgoSources(fieldsAt(fieldsAt(spec, 'template'), 'spec'));
+    default:
+      return [];
+  }
+}
+
+function listArgoSources(spec: Fields): readonly Delivery[] {
+  const sources = [spec['source'], spec['sources']].flat().filter(isRecord);
+  return sources.flatMap((source) => {
+    const command = 'argocd app manifests';
+    const ofChart = { path: undefined, fields: { helm: source['helm'] }, command };
+    if (typeof source['path'] !== 'string') return [ofChart];
+
+    // An ApplicationSet fills in the path, which may then be any folder below the fixed part.
+    const path = source['path'].replace(/[^/]{0,200}\{\{.*/s, '');
+    const fields = { ...fieldsAt(source, 'kustomize'), plugin: source['plugin'] };
+    return [{ path, fields, command }, ...(source['helm'] === undefined ? [] : [ofChart])];
+  });
+}
+
+const fieldsAt = (object: Fields, name: string): Fields =>
+  isRecord(object[name]) ? object[name] : {};
