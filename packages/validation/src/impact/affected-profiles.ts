@@ -3,7 +3,7 @@
 import { toPlain, type CloudProfile } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/internal';
 import { searchList } from '../find-profile.js';
-import { metadataOf } from '../model/input.js';
+import { memberAt, metadataOf } from '../model/input.js';
 import { applyOverrides } from '../model/profile-overrides.js';
 import { remember } from '../model/remember.js';
 import type { FieldError } from '../rule.js';
@@ -25,8 +25,14 @@ export type Concern =
   | { readonly kind: 'unknown'; readonly errors: readonly FieldError[] }
   /** It names the changed profile. */
   | { readonly kind: 'direct' }
-  /** It names this NamespacedCloudProfile, whose parent changes. */
-  | { readonly kind: 'child'; readonly profile: unknown };
+  | ChildConcern;
+
+/** The Shoot names a NamespacedCloudProfile whose parent changes. */
+export interface ChildConcern {
+  readonly kind: 'child';
+  readonly profile: unknown;
+  readonly oldProfile: unknown;
+}
 
 const none: Concern = { kind: 'none' };
 
@@ -36,6 +42,8 @@ export class AffectedProfiles {
   private readonly byNamespace: ReadonlyMap<string, readonly unknown[]>;
   private readonly oldByName: ReadonlyMap<string, unknown>;
   private readonly concerns = new Map<unknown, Concern>();
+  /** Many projects have the same overrides, and can share one merge. */
+  private readonly childrenBySpec = new Map<unknown, ChildConcern>();
   private changedProfile: Forecasters | undefined;
 
   constructor(
@@ -72,9 +80,8 @@ export class AffectedProfiles {
    * Merges a child with both forms of its parent. Its status does not count, because that has the
    * old parent. The result is as large as the parent, so it is not kept.
    */
-  readChild(profile: unknown): Forecasters {
+  readChild({ profile, oldProfile }: ChildConcern): Forecasters {
     const { old, cloudProfile } = this.change;
-    const oldProfile = this.oldByName.get(fullNameOf(profile)) ?? profile;
     return this.compare(applyOverrides(old, oldProfile), applyOverrides(cloudProfile, profile));
   }
 
@@ -93,10 +100,14 @@ export class AffectedProfiles {
   private checkChild(profile: unknown): Concern {
     if (!this.mayBeChild(profile)) return none;
     const problem = whyUnreadable(profile);
-    if (problem === undefined) return { kind: 'child', profile };
+    if (problem !== undefined) {
+      const expected = `a profile that can be read, but it has an error at ${problem}`;
+      return { kind: 'unknown', errors: [kindError('spec.cloudProfile', expected)] };
+    }
 
-    const expected = `a profile that can be read, but it has an error at ${problem}`;
-    return { kind: 'unknown', errors: [kindError('spec.cloudProfile', expected)] };
+    const oldProfile = this.oldByName.get(fullNameOf(profile)) ?? profile;
+    const key = keyOf([oldProfile, profile].map((each) => memberAt(each, 'spec')));
+    return remember(this.childrenBySpec, key, () => ({ kind: 'child', profile, oldProfile }));
   }
 
   private compare(before: unknown, after: unknown): Forecasters {
@@ -104,6 +115,15 @@ export class AffectedProfiles {
       before: new Forecaster(before as CloudProfile, this.time),
       after: new Forecaster(after as CloudProfile, this.time),
     };
+  }
+}
+
+/** Equal values get the same key. One that refers to itself, as YAML allows, is its own key. */
+function keyOf(value: unknown): unknown {
+  try {
+    return JSON.stringify(value);
+  } catch {
+    return value;
   }
 }
 

@@ -17,6 +17,7 @@ import {
   fullNameOf,
   indexByName,
   whyUnreadable,
+  type ChildConcern,
   type Forecasters,
 } from './affected-profiles.js';
 import {
@@ -117,7 +118,7 @@ function assessShoots(
 ): readonly Answer[] {
   const oldByName = indexByName(oldShoots);
   const answers: Answer[] = [];
-  const ofChildren: { index: number; shoot: unknown; profile: unknown }[] = [];
+  const ofChildren: { index: number; shoot: unknown; concern: ChildConcern }[] = [];
 
   function assess(index: number, shoot: unknown, forecasters: Forecasters): void {
     const old = oldByName.get(fullNameOf(shoot));
@@ -135,7 +136,7 @@ function assessShoots(
     if (isInDeletion(shoot)) continue;
     const concern = profiles.findConcern(shoot);
     if (concern.kind === 'direct') assess(index, shoot, profiles.readChangedProfile());
-    if (concern.kind === 'child') ofChildren.push({ index, shoot, profile: concern.profile });
+    if (concern.kind === 'child') ofChildren.push({ index, shoot, concern });
     if (concern.kind === 'unknown') {
       const malformed = checkShootStructure(toPlain(shoot), { unknownFields: 'ignore' });
       const errors = malformed.length > 0 ? malformed : concern.errors;
@@ -143,8 +144,8 @@ function assessShoots(
     }
   }
 
-  for (const [profile, users] of groupBy(ofChildren, (each) => each.profile)) {
-    const forecasters = profiles.readChild(profile);
+  for (const [concern, users] of groupBy(ofChildren, (each) => each.concern)) {
+    const forecasters = profiles.readChild(concern);
     for (const user of users) assess(user.index, user.shoot, forecasters);
   }
   return answers.sort((a, b) => a.index - b.index);

@@ -154,6 +154,22 @@ describe('objects that change together with the profile', () => {
   });
 });
 
+it('keeps the order of the Shoots, and the overrides of each project', () => {
+  const dates = [march, february, march];
+  const namespacedProfiles = dates.map((date, index) =>
+    ownProfileOf(overriding('1.0.0', date), { namespace: `p${index}` }),
+  );
+  const shoots = [0, 1, 2, 1].map((index) =>
+    shootOf([poolOf('1.0.0')], usingOwnProfile, {
+      metadata: { name: 'a', namespace: `p${index}` },
+    }),
+  );
+  const cloudProfile = profileOf([one, two]);
+  const { pools } = impactOf({ cloudProfile, namespacedProfiles, shoots: [...shoots, pinned] });
+  const months = pools.map(({ forced }) => forced[0]?.window.begin.slice(5, 7));
+  expect(months).toEqual(['03', '02', '03', '02', undefined]);
+});
+
 describe('what an answer does not know', () => {
   const cloudProfile = profileOf([one, two, three]);
   const withoutVersion = poolOf('', { machine: { type: 'large', image: { name: 'os' } } });
