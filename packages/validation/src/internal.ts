@@ -3,6 +3,7 @@
 
 export { defaultPool } from './defaulting/default-shoot.js';
 export { defaultMachineImages } from './defaulting/machine-images.js';
+export { profileChangeErrors } from './impact/cloud-profile-impact.js';
 export { shootState, shootUpdate } from './model/shoot-update.js';
 export { runRules } from './rule.js';
 export { type RuleDescription, ruleDescriptions } from './rules/all-rules.js';

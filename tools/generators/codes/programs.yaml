@@ -25,6 +25,9 @@
     PROFILE_UNKNOWN:
       meaning: The Shoot's CloudProfile was not found, or Gardener has not merged it with its parent yet.
       fix: Pass it with `--cloudprofile`, or try again.
+    PROFILE_IN_USE:
+      meaning: A pull request deletes a profile that a Shoot or a NamespacedCloudProfile still uses.
+      fix: Keep the profile. If it only leaves the repository, pass it with `--cloudprofile`.
     NO_MACHINES:
       meaning: The command needs MachineDeployments, and this cluster has none.
       fix: Use the kubeconfig of the seed. Without access to the seed, follow the help of the error.

@@ -124,7 +124,7 @@ export const resourcesOf = ({ fields }: Kustomization): readonly string[] =>
 export const isInside = (folder: string, path: string): boolean =>
   path.startsWith(join(folder, sep));
 
-export const notRendered = (where: string, detail: string, command: string): Problem =>
+const notRendered = (where: string, detail: string, command: string): Problem =>
   new Problem('NOT_RENDERED', {
     where,
     detail,

@@ -111,7 +111,8 @@ function describeScope(answer: ProfileAnswer): readonly string[] {
 }
 
 function describeShoots({ isNew, source, shootsRead, pools }: ProfileAnswer): string {
-  if (isNew) return 'The garden has no such profile yet, so it was only validated.';
+  if (isNew && pools.length === 0)
+    return 'The garden has no such profile yet, so it was only validated.';
   if (shootsRead === 0 && source === 'files') {
     return 'No Shoot was checked, because the files have none. Save them with kubectl get shoots,namespacedcloudprofiles -A -o json, and pass that file with --shoots.';
   }
@@ -166,7 +167,7 @@ function conclude(
   const noHarm = `No pool is worse off${isGuess ? ', if the assumed versions run' : ''}.`;
 
   const lines = [worse.length === 0 ? noHarm : `Worse off: ${countWithProjects(worse)}.`];
-  if (caused.length > 0) lines.push(`Otherwise updated: ${countWithProjects(caused)}.`);
+  if (caused.length > 0) lines.push(`Updated, but not worse off: ${countWithProjects(caused)}.`);
   if (earlier.length > 0) {
     lines.push(`Stranded, forced or several steps behind, as before: ${count(earlier)}.`);
   }

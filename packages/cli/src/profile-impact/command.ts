@@ -1,7 +1,7 @@
 // `kubectl inplace impact` for a profile: it finds the profile that changes, and the Shoots to
 // check against it.
 import { sameContent } from '@gardener-inplace/api/internal';
-import type { JudgeShootOptions } from '@gardener-inplace/validation';
+import type { JudgeShootOptions, UncheckedPart } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { requireObjectsOfKind } from '../files/kinds.js';
@@ -23,6 +23,27 @@ export interface ImpactFiles {
   readonly objects: readonly FileObject[];
   /** From `--old`. Undefined if the garden is to be asked. */
   readonly oldObjects: readonly FileObject[] | undefined;
+  /** What the files have beyond these objects. */
+  readonly unread: readonly UncheckedPart[];
+}
+
+/**
+ * Lists the new profiles that differ from the old ones. If the old files have no profile at all,
+ * those of the new files are only there to be looked up.
+ */
+export function listChangedProfiles(
+  call: Call,
+  { objects, oldObjects = [] }: ImpactFiles,
+): readonly FileObject[] {
+  if (!oldObjects.some(isProfile)) return [];
+  const findOld = indexObjects(oldObjects);
+  return objects
+    .filter(isProfile)
+    .filter((profile) => !isNamespaced(profile) || isInNamespace(call, profile))
+    .filter((profile) => {
+      const old = findOld(identityOf(profile.value));
+      return old === undefined || !hasSameSpec(old, profile);
+    });
 }
 
 /**
@@ -46,21 +67,28 @@ export function isAboutProfile(call: Call, { objects, oldObjects = [] }: ImpactF
 /** Prints the impact of a changed profile, and returns the exit code. */
 export async function answerForProfile(
   call: Call,
-  { objects, oldObjects }: ImpactFiles,
+  { objects, oldObjects, unread }: ImpactFiles,
   options: JudgeShootOptions,
 ): Promise<number> {
-  const answer =
+  const found =
     oldObjects === undefined
       ? await compareWithGarden(call, objects, options)
       : await compareFiles(call, objects, oldObjects, options);
+  const answer = { ...found, unchecked: [...unread, ...found.unchecked] };
   const blocks = (isWide: boolean) => [
     verdictBlock(answer),
     ...calendarBlocks(answer.pools, isWide),
     ...detailBlocks(answer, isWide),
     ...uncheckedBlocks(answer.unchecked),
   ];
-  print(call, { data: answer, blocks: ({ isWide }) => blocks(isWide) });
-  return exitCodeOf(answer);
+  const exitCode = exitCodeOf(answer);
+  const title = exitCode === 0 ? 'This change passes the check' : 'This change fails the check';
+  print(call, {
+    data: answer,
+    blocks: ({ isWide }) => blocks(isWide),
+    comment: () => ({ title, summary: blocks(false) }),
+  });
+  return exitCode;
 }
 
 async function compareWithGarden(
@@ -128,9 +156,7 @@ function listProfiles(call: Call, objects: readonly FileObject[]): readonly File
 }
 
 /** Returns a test for whether a profile has an old form, and another `spec` than that. */
-export function changesAgainst(
-  oldObjects: readonly FileObject[],
-): (profile: FileObject) => boolean {
+function changesAgainst(oldObjects: readonly FileObject[]): (profile: FileObject) => boolean {
   const findOld = indexObjects(oldObjects.filter(isProfile));
   return (profile) => {
     const old = findOld(identityOf(profile.value));

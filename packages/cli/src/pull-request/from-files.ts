@@ -1,21 +1,22 @@
 // Judges a pull request from its files, in the order in which it would be applied.
-import type { FieldError, JudgeShootOptions } from '@gardener-inplace/validation';
+import type { JudgeShootOptions, UncheckedPart } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import type { FileObject } from '../files/file-object.js';
-import { isInTheWay } from '../profile-impact/findings.js';
 import { assessFromFiles } from '../shoots/assess-change.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { isStored, uncheckedForShoots } from '../shoots/unchecked.js';
-import { indexObjects, stringAt } from '../validation/identity.js';
+import { identityOf, indexObjects } from '../validation/identity.js';
 import {
+  type Changes,
   collectChanges,
   listProfileChanges,
-  listProfilesAfter,
+  listProfilesWhile,
   listShootsAfter,
+  profilesWhile,
   type PullRequestFiles,
 } from './landscape.js';
-import { type Changes, findOrder, type Order, profilesWhile } from './order.js';
+import { findOrder, type Order } from './order.js';
 import { currentOf, formatTitle, isShoot, isTouched, type Pair } from './pairs.js';
+import { listUsers, userNamedBy } from './profile-refusals.js';
 import { reportProfiles } from './profile-reports.js';
 import type { Action, Report } from './report.js';
 import { reportShoot, type ShootReport } from './shoot-reports.js';
@@ -46,22 +47,32 @@ export async function answerFromFiles(
     reports.set(pair, await reportShoot(plainCall, pair, assess));
   }
 
-  const { shoots, oldShoots } = listShootsAfter(files, reports);
-  const others = [...listProfilesAfter(changes), ...shoots];
-  const context = { call, profiles: after, others, oldShoots, options };
-  const profiles = await reportProfiles(context, profileChanges, order.stuck);
+  const adopted = listAdopted(changes);
+  const context = {
+    call,
+    options,
+    profiles: after,
+    allProfiles: listProfilesWhile(changes, new Set()),
+    ...listShootsAfter(changes, reports),
+    hadShoots: changes.shoots.length > 0,
+    stuck: order.stuck,
+    adopted,
+  };
+  const profiles = await reportProfiles(context, profileChanges);
 
   const hasManifests = [...reports.keys()].some(
     ({ old, stored }) => stored === undefined && old !== undefined && !isStored(old),
   );
   const unchecked = [
+    ...describeAdopted(adopted),
     ...uncheckedForShoots(hasManifests),
     ...profiles.flatMap(({ answer }) => answer.unchecked),
   ];
+  const isRefused = changes.shoots.some((pair) => reports.get(pair)?.change.allowed === false);
   return {
     shoots: [...reports.values()],
     profiles,
-    order: order.steps.map((step) => step.map(describeAction)),
+    order: isRefused ? [] : order.steps.map((step) => step.map(describeAction)),
     split: adviseSplit(order, changes, reports),
     unchecked,
   };
@@ -87,6 +98,24 @@ function createStates(call: Call, changes: Changes, { waitingFor }: Order) {
   return { before, after, atTurnOf };
 }
 
+/** A profile that is new to the files, but which Shoots use today, must be in the garden already. */
+function listAdopted({ profiles, shoots, otherShoots, fromFlag }: Changes): readonly Pair[] {
+  const running = [...shoots.flatMap((pair) => currentOf(pair) ?? []), ...otherShoots];
+  const values = running.map(({ value }) => value);
+  const findInFlag = indexObjects(fromFlag);
+  return profiles.filter(({ object, old, stored }) => {
+    const isKnown = old ?? stored ?? findInFlag(identityOf(object.value));
+    return !isKnown && listUsers(object, values).length > 0;
+  });
+}
+
+function describeAdopted(adopted: readonly Pair[]): readonly UncheckedPart[] {
+  if (adopted.length === 0) return [];
+  const titles = adopted.map(({ object }) => formatTitle(object)).join(', ');
+  const detail = `What ${titles} does to its Shoots, because its old form is not known. Pass that with --cloudprofile.`;
+  return [{ code: 'oldProfile', detail }];
+}
+
 const describeAction = ({ object, isRemoved }: Pair): Action => ({
   action: isRemoved ? 'delete' : 'apply',
   object: formatTitle(object),
@@ -102,19 +131,9 @@ function adviseSplit(
   const moving = [...changes.profiles, ...movingShoots];
   const findMoving = indexObjects(moving.flatMap((pair) => currentOf(pair) ?? []));
 
-  function findUser(error: FieldError): FileObject | undefined {
-    if (!isInTheWay(error)) return undefined;
-    const shoot = stringAt(error.params, 'shoot');
-    return findMoving({
-      kind: shoot === '' ? 'NamespacedCloudProfile' : 'Shoot',
-      namespace: stringAt(error.params, 'namespace'),
-      name: shoot || stringAt(error.params, 'profile'),
-    });
-  }
-
-  return [...stuck].flatMap(([{ object }, errors]) => {
-    const users = errors.flatMap((error) => findUser(error) ?? []);
-    if (users.length < errors.length) return [];
+  return [...stuck].flatMap(([{ object, isRemoved }, errors]) => {
+    const users = errors.flatMap((error) => findMoving(userNamedBy(error)) ?? []);
+    if (isRemoved || users.length < errors.length) return [];
     return [{ profile: formatTitle(object), users: [...new Set(users.map(formatTitle))] }];
   });
 }

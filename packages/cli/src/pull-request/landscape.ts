@@ -1,25 +1,35 @@
-// Sorts the objects of a pull request and of `--shoots` into what changes and what stays.
+// Sorts the objects of a pull request and of its flags into what changes and what stays.
 import { isRecord } from '@gardener-inplace/api/internal';
+import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { withoutCopies } from '../files/read-objects.js';
 import { hasSameSpec, joinSources } from '../profile-impact/command.js';
-import { isNamespaced } from '../shoots/profiles.js';
+import { createProfiles, type Profiles } from '../shoots/profiles.js';
 import { identityOf, indexObjects } from '../validation/identity.js';
-import type { Changes } from './order.js';
 import { currentOf, isShoot, isTouched, type Pair } from './pairs.js';
 import type { ShootReport } from './shoot-reports.js';
 
 export interface PullRequestFiles {
+  /** Only those in the namespace of `-n`. */
   readonly pairs: readonly Pair[];
-  /** All Shoots and profiles of the head, also in other namespaces than that of `-n`. */
-  readonly head: readonly FileObject[];
+  /** All Shoots and profiles of the base. */
+  readonly base: readonly FileObject[];
   /** From `--shoots`. */
   readonly stored: readonly FileObject[];
   /** From `--cloudprofile`. */
   readonly fromFlag: readonly FileObject[];
 }
 
-/** Lists the profiles that are added, changed or removed. */
+/** The objects that a pull request adds, changes or deletes, and those that it leaves alone. */
+export interface Changes {
+  readonly shoots: readonly Pair[];
+  readonly profiles: readonly Pair[];
+  readonly otherShoots: readonly FileObject[];
+  readonly otherProfiles: readonly FileObject[];
+  readonly fromFlag: readonly FileObject[];
+}
+
+/** Lists the profiles that differ between the branches. */
 export function listProfileChanges({ pairs, fromFlag }: PullRequestFiles): readonly Pair[] {
   const findInFlag = indexObjects(fromFlag);
   const isUnchanged = ({ object, old, isRemoved, problem }: Pair): boolean =>
@@ -36,67 +46,73 @@ export function listProfileChanges({ pairs, fromFlag }: PullRequestFiles): reado
 }
 
 export function collectChanges(files: PullRequestFiles, profileChanges: readonly Pair[]): Changes {
-  const { pairs, head, stored, fromFlag } = files;
-  const profiles = profileChanges.filter(({ isRemoved, problem }) => !isRemoved && !problem);
-  const removed = profileChanges.filter(({ isRemoved }) => isRemoved).map(({ object }) => object);
-  const outside = pairs.filter(({ isOutside }) => isOutside).map(({ object }) => object);
+  const { pairs, base, stored, fromFlag } = files;
+  const findInFlag = indexObjects(fromFlag);
+  // A profile that `--cloudprofile` has too only leaves the repository.
+  const isMoved = ({ object, isRemoved }: Pair): boolean =>
+    isRemoved && findInFlag(identityOf(object.value)) !== undefined;
+  const profiles = profileChanges.filter((pair) => pair.problem === undefined && !isMoved(pair));
+  const shoots = pairs.filter((pair) => isShoot(pair) && isTouched(pair) && !pair.isOutside);
 
-  const findChanged = indexObjects([...profiles.map(({ object }) => object), ...removed]);
-  const isUnchangedProfile = ({ value }: FileObject): boolean =>
-    value['kind'] !== 'Shoot' && findChanged(identityOf(value)) === undefined;
-  const unchanged = joinSources([head, stored, outside]).filter(isUnchangedProfile);
-  const unchangedInFlag = fromFlag.filter(isUnchangedProfile);
-  return {
-    shoots: pairs.filter((pair) => isShoot(pair) && isTouched(pair) && !pair.isOutside),
-    profiles,
-    otherProfiles: [...unchanged, ...removed],
-    otherChildren: joinSources([unchanged, unchangedInFlag]).filter(isNamespaced),
-    fromFlag,
-  };
-}
-
-/** Lists all profiles as they are after the change. */
-export function listProfilesAfter(changes: Changes): readonly FileObject[] {
-  const changed = changes.profiles.map(({ object }) => object);
-  const parents = [...changes.fromFlag, ...changes.otherProfiles].filter(
-    (profile) => !isNamespaced(profile),
+  const changing = new Set([...shoots, ...profiles].map(({ object }) => object));
+  const staying = pairs.filter(({ object }) => !changing.has(object)).flatMap(listRunningForms);
+  // The rest is outside the repository, or in another namespace than that of `-n`.
+  const findPaired = indexObjects(
+    pairs.flatMap(({ object, old }) => (old ? [object, old] : object)),
   );
-  return joinSources([changed, changes.otherChildren, parents]);
+  const storedOfPairs = new Set(pairs.map((pair) => pair.stored));
+  const isUnpaired = ({ value }: FileObject): boolean =>
+    findPaired(identityOf(value)) === undefined;
+  const rest = joinSources([
+    stored.filter((each) => !storedOfPairs.has(each)),
+    base.filter(isUnpaired),
+  ]);
+
+  const others = [...staying, ...rest];
+  const otherShoots = others.filter(({ value }) => value['kind'] === 'Shoot');
+  const otherProfiles = others.filter(({ value }) => value['kind'] !== 'Shoot');
+  return { shoots, profiles, otherShoots, otherProfiles, fromFlag };
 }
+
+/** Of two manifests for one object, either may be the one that runs. */
+function listRunningForms(pair: Pair): readonly FileObject[] {
+  if (isShoot(pair) && pair.stored) return [pair.stored];
+  return pair.copies.length > 0 ? withoutCopies(pair.copies) : [pair.object];
+}
+
+function listFormsWhile({ profiles }: Changes, waiting: ReadonlySet<Pair>): readonly FileObject[] {
+  return profiles.flatMap((pair) => {
+    if (waiting.has(pair)) return pair.old ?? [];
+    return pair.isRemoved ? [] : pair.object;
+  });
+}
+
+/** The profiles of a garden in which some changes are still waiting. */
+export const profilesWhile = (call: Call, changes: Changes, waiting: ReadonlySet<Pair>): Profiles =>
+  createProfiles(call, changes.fromFlag, changes.otherProfiles, listFormsWhile(changes, waiting));
+
+/** The same as a list, with the first form of each. */
+export const listProfilesWhile = (
+  changes: Changes,
+  waiting: ReadonlySet<Pair>,
+): readonly FileObject[] =>
+  joinSources([listFormsWhile(changes, waiting), changes.fromFlag, changes.otherProfiles]);
 
 /** Lists all Shoots as they are after the change, and the earlier form of those that change. */
 export function listShootsAfter(
-  { pairs, head, stored, fromFlag }: PullRequestFiles,
+  changes: Changes,
   reports: ReadonlyMap<Pair, ShootReport>,
 ): { readonly shoots: readonly FileObject[]; readonly oldShoots: readonly unknown[] } {
   const shoots: FileObject[] = [];
   const oldShoots: unknown[] = [];
-  for (const pair of pairs.filter(isShoot)) {
-    if (pair.isRemoved && !pair.isOutside) continue;
+  for (const pair of changes.shoots.filter(({ isRemoved }) => !isRemoved)) {
     const current = currentOf(pair);
     const result = reports.get(pair)?.result;
-    if (!isTouched(pair)) {
-      // Of two manifests for one Shoot, either may be the one that runs.
-      shoots.push(...(pair.stored ? [pair.stored] : withoutCopies(pair.copies)));
-    } else if (result === undefined) {
-      shoots.push(current ?? pair.object);
-    } else {
-      shoots.push({ ...pair.object, value: { ...result } });
-      if (current) oldShoots.push(withNamespaceOf(result, current.value));
-    }
+    shoots.push(result ? { ...pair.object, value: { ...result } } : (current ?? pair.object));
+    if (result && current) oldShoots.push(withNamespaceOf(result, current.value));
   }
-
-  // The others are outside the repository, or in another namespace than that of `-n`.
-  const paired = new Set(pairs.flatMap((pair) => [pair.stored, ...pair.copies]));
-  const findPaired = indexObjects(pairs.map(({ object }) => object));
-  const others = joinSources([
-    [...stored, ...head].filter((each) => !paired.has(each)),
-    fromFlag.filter(({ value }) => findPaired(identityOf(value)) === undefined),
-  ]);
-  return { shoots: [...shoots, ...others.filter(isOfKindShoot)], oldShoots };
+  return { shoots: [...shoots, ...changes.otherShoots], oldShoots };
 }
-
-const isOfKindShoot = ({ value }: FileObject): boolean => value['kind'] === 'Shoot';
 
 /** One of the two manifests may leave the namespace to `-n`. */
 function withNamespaceOf(shoot: unknown, old: FileObject['value']): unknown {

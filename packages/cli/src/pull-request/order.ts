@@ -1,55 +1,23 @@
 // Finds an order in which Gardener accepts the changes of a pull request. It applies every Shoot
-// that the profiles accept, then every profile that the Shoots allow, and repeats that until
-// nothing is left or nothing moves.
-import {
-  cloudProfileImpact,
-  type FieldError,
-  type JudgeShootOptions,
-} from '@gardener-inplace/validation';
+// that the profiles accept, then the NamespacedCloudProfiles, then the CloudProfiles, and repeats
+// that until nothing is left or nothing moves.
+import type { FieldError, JudgeShootOptions } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import type { FileObject } from '../files/file-object.js';
 import { Problem } from '../problem/problem.js';
-import { isInTheWay } from '../profile-impact/findings.js';
-import { nowOf } from '../run-options.js';
-import { profileAfterApply } from '../shoots/apply.js';
 import { assessFromFiles } from '../shoots/assess-change.js';
-import {
-  createProfiles,
-  isNamespaced,
-  parentReference,
-  type Profiles,
-} from '../shoots/profiles.js';
-import { checkObject } from '../validation/check-object.js';
-import { findObject, identityOf, stringAt } from '../validation/identity.js';
+import { isNamespaced, type Profiles } from '../shoots/profiles.js';
+import { type Changes, profilesWhile } from './landscape.js';
 import { currentOf, type Pair } from './pairs.js';
-
-/** The objects that a pull request changes, and the profiles around them. */
-export interface Changes {
-  readonly shoots: readonly Pair[];
-  /** Those that are added or changed. */
-  readonly profiles: readonly Pair[];
-  /** All other profiles of the files, including those that are removed. */
-  readonly otherProfiles: readonly FileObject[];
-  /** The NamespacedCloudProfiles among those that stay. */
-  readonly otherChildren: readonly FileObject[];
-  readonly fromFlag: readonly FileObject[];
-}
+import { isNamedBy, listRefusals } from './profile-refusals.js';
 
 export interface Order {
   /** What to apply together, one step after another. Empty if every order works, or none. */
   readonly steps: readonly (readonly Pair[])[];
   /** The profiles that are still waiting when a Shoot is applied. */
   readonly waitingFor: ReadonlyMap<Pair, ReadonlySet<Pair>>;
-  /** The profiles that can never be applied, and why. */
+  /** The profiles that can never be applied, and why. Gardener accepts all others. */
   readonly stuck: ReadonlyMap<Pair, readonly FieldError[]>;
 }
-
-/** The profiles of a garden in which some changes are still waiting. */
-export const profilesWhile = (call: Call, changes: Changes, waiting: ReadonlySet<Pair>): Profiles =>
-  createProfiles(call, changes.fromFlag, changes.otherProfiles, formsWhile(changes, waiting));
-
-const formsWhile = ({ profiles }: Changes, waiting: ReadonlySet<Pair>): readonly FileObject[] =>
-  profiles.flatMap((pair) => (waiting.has(pair) ? (pair.old ?? []) : pair.object));
 
 export function findOrder(call: Call, changes: Changes, options: JudgeShootOptions): Order {
   if (changes.profiles.length === 0) return { steps: [], waitingFor: new Map(), stuck: new Map() };
@@ -57,9 +25,11 @@ export function findOrder(call: Call, changes: Changes, options: JudgeShootOptio
   return new Rehearsal(silentCall, changes, options).run();
 }
 
-/** A garden that has only the objects that change. Whatever else is in the way always is. */
+const isChild = ({ object }: Pair): boolean => isNamespaced(object);
+
+/** A garden in which the changes are applied one step after another. */
 class Rehearsal {
-  /** Each Shoot as it is stored by now. Undefined if it does not exist. */
+  /** Each Shoot that changes, as it is stored by now. Undefined if it does not exist. */
   private readonly stored = new Map<Pair, unknown>();
   private readonly waitingFor = new Map<Pair, ReadonlySet<Pair>>();
   private readonly before: Profiles;
@@ -78,25 +48,30 @@ class Rehearsal {
   }
 
   run(): Order {
-    const inTheWay = this.findInTheWay(this.stored);
-    const early = this.applyShoots();
+    const { profiles } = this.changes;
+    const refusalsAtStart = this.listRefusalsFor([...this.stored.values()]);
+    const isInTheWay = isNamedBy(refusalsAtStart);
     const final = profilesWhile(this.call, this.changes, new Set());
-    const cannotWait = (pair: Pair): boolean =>
-      inTheWay.has(pair) || (!pair.isRemoved && this.tryShoot(pair, final) === undefined);
+    const cannotGoLast = (pair: Pair): boolean =>
+      isInTheWay(currentOf(pair)?.value) ||
+      (!pair.isRemoved && this.tryShoot(pair, final) === undefined);
 
-    const steps: (readonly Pair[])[] = [early.filter(cannotWait)];
-    for (
-      let profiles = this.applyProfiles();
-      profiles.length > 0;
-      profiles = this.applyProfiles()
-    ) {
-      steps.push(profiles, this.applyShoots());
+    const steps: (readonly Pair[])[] = [this.applyShoots().filter(cannotGoLast)];
+    for (let next = this.applyProfiles(); next.length > 0; next = this.applyProfiles()) {
+      steps.push(next, this.applyShoots());
     }
-
     const stuck = new Map([...this.waitingProfiles].map((pair) => [pair, this.tryProfile(pair)]));
-    const necessary = steps.filter((step) => step.length > 0);
-    const matters = stuck.size === 0 && necessary.length > 1;
-    return { steps: matters ? necessary : [], waitingFor: this.waitingFor, stuck };
+
+    const sequence = steps.flat();
+    const firstParent = sequence.findIndex((pair) => !isChild(pair));
+    const matters =
+      sequence.length > profiles.length ||
+      refusalsAtStart.length > 0 ||
+      sequence.findLastIndex(isChild) > firstParent ||
+      profiles.some((pair) => isChild(pair) && this.tryProfile(pair, new Set([pair])).length > 0);
+    const filled = steps.filter((step) => step.length > 0);
+    const isNeeded = stuck.size === 0 && filled.length > 1 && matters;
+    return { steps: isNeeded ? filled : [], waitingFor: this.waitingFor, stuck };
   }
 
   /** A Shoot also waits if its new form would be in the way of a profile. */
@@ -107,21 +82,36 @@ class Rehearsal {
       const shoot = pair.isRemoved ? undefined : this.tryShoot(pair, profiles);
       if (pair.isRemoved || shoot !== undefined) accepted.set(pair, shoot);
     }
-    for (const pair of this.findInTheWay(accepted)) accepted.delete(pair);
+    if (accepted.size === 0) return [];
 
-    for (const [pair, shoot] of accepted) {
+    const isInTheWay = isNamedBy(this.listRefusalsFor([...accepted.values()]));
+    const applied = [...accepted].filter(([, shoot]) => !isInTheWay(shoot));
+    for (const [pair, shoot] of applied) {
       this.stored.set(pair, shoot);
       this.waitingFor.set(pair, this.waitingProfiles);
     }
-    this.waitingShoots = this.waitingShoots.filter((pair) => !accepted.has(pair));
-    return [...accepted.keys()];
+    this.waitingShoots = this.waitingShoots.filter((pair) => !this.waitingFor.has(pair));
+    return applied.map(([pair]) => pair);
   }
 
+  /** A CloudProfile goes only if no NamespacedCloudProfile can. */
   private applyProfiles(): readonly Pair[] {
     const waiting = [...this.waitingProfiles];
-    const accepted = waiting.filter((pair) => this.tryProfile(pair).length === 0);
-    this.waitingProfiles = new Set(waiting.filter((pair) => !accepted.includes(pair)));
-    return accepted;
+    const isAccepted = (pair: Pair): boolean => this.tryProfile(pair).length === 0;
+    const children = waiting.filter(isChild).filter(isAccepted);
+
+    // A child also waits if its new form would be in the way of its parent.
+    const rest = new Set(waiting.filter((pair) => !children.includes(pair)));
+    const parents = waiting.filter((pair) => !isChild(pair));
+    const isInTheWay = isNamedBy(parents.flatMap((pair) => this.tryProfile(pair, rest, [])));
+    const free = children.filter((pair) => pair.isRemoved || !isInTheWay(pair.object.value));
+
+    const applied = free.length > 0 ? free : parents.filter(isAccepted);
+    this.waitingProfiles = new Set(waiting.filter((pair) => !applied.includes(pair)));
+    // A child that its parent cannot do with is left to the parent's answer.
+    if (applied.length > 0 || children.length === 0) return applied;
+    this.waitingProfiles = rest;
+    return children;
   }
 
   /** Returns the Shoot as it would be stored, or undefined unless it is surely accepted. */
@@ -137,43 +127,18 @@ class Rehearsal {
     }
   }
 
-  private tryProfile(pair: Pair, shoots = [...this.stored.values()]): readonly FieldError[] {
-    const { call, changes, waitingProfiles } = this;
-    const { allowMissingProfile: _unused, ...options } = this.options;
-    const forms = formsWhile(changes, waitingProfiles);
-    const all = [...forms, ...changes.fromFlag, ...changes.otherProfiles];
-    const parent = isNamespaced(pair.object)
-      ? findObject(all, parentReference(pair.object.value))?.value
-      : undefined;
-    if (pair.old === undefined) {
-      const profiles = profilesWhile(call, changes, waitingProfiles);
-      return checkObject(pair.object.value, undefined, profiles, this.options).errors;
-    }
-
-    const change = {
-      old: pair.old.value,
-      cloudProfile: profileAfterApply(pair.old.value, pair.object.value),
-      parent,
-      namespacedProfiles: [...forms.filter(isNamespaced), ...changes.otherChildren].map(
-        ({ value }) => value,
-      ),
-      shoots: shoots.filter((shoot) => shoot !== undefined),
-    };
-    return cloudProfileImpact(change, { ...options, now: options.now ?? nowOf(call) }).errors;
+  private tryProfile(
+    pair: Pair,
+    waiting = this.waitingProfiles,
+    shoots = [...this.stored.values(), ...this.changes.otherShoots.map(({ value }) => value)],
+  ): readonly FieldError[] {
+    const { call, changes, options } = this;
+    return listRefusals(call, pair, { changes, waiting, shoots }, options);
   }
 
-  /** Finds those of the Shoots that keep a waiting profile from being applied. */
-  private findInTheWay(shoots: ReadonlyMap<Pair, unknown>): ReadonlySet<Pair> {
-    if (shoots.size === 0) return new Set();
-    const names = new Set(
-      [...this.waitingProfiles]
-        .flatMap((pair) => this.tryProfile(pair, [...shoots.values()]).filter(isInTheWay))
-        .map(({ params }) => `${stringAt(params, 'namespace')}/${stringAt(params, 'shoot')}`),
-    );
-    const isNamed = (shoot: unknown): boolean => {
-      const { namespace, name } = identityOf(shoot);
-      return shoot !== undefined && names.has(`${namespace}/${name}`);
-    };
-    return new Set([...shoots].filter(([, shoot]) => isNamed(shoot)).map(([pair]) => pair));
+  /** Why the waiting profiles would be refused in a garden with only these Shoots. */
+  private listRefusalsFor(shoots: unknown[]): readonly FieldError[] {
+    const waiting = this.waitingProfiles;
+    return [...waiting].flatMap((pair) => this.tryProfile(pair, waiting, shoots));
   }
 }

@@ -84,7 +84,8 @@ function pairCopies(
 
   const rivals = findRivals(copies) ?? findRivals(oldCopies);
   const touchesRivals = rivals !== undefined && !copies.every(isOld);
-  if (rivals !== undefined && !touchesRivals) {
+  // A profile gets this warning when it is used.
+  if (rivals !== undefined && !touchesRivals && intendedKindOf(object) === 'Shoot') {
     writeLine(
       call.stderr,
       `warning: ${rivals[1].where()}: ignoring a second ${formatTitle(object)}`,
@@ -95,10 +96,11 @@ function pairCopies(
     (touchesRivals ? differingCopies(rivals) : undefined) ??
     findAmbiguity(object, candidates);
 
-  // Gardener has never stored a form that cannot be read, so the change may repair that.
+  // The change may repair a form that Gardener cannot have stored, or delete one of two.
   const earlier = oldCopies.find((each) => isSame(each, object)) ?? oldCopies[0];
+  const dropsOldForm = oldCopies.some((old) => !copies.some((copy) => isSame(old, copy)));
   const isRepaired = earlier
-    ? !isSame(earlier, object) && !isWellFormed(earlier)
+    ? dropsOldForm && (isSame(earlier, object) || !isWellFormed(earlier))
     : base?.unreadable.has(pathOf(head, object)) === true;
   return {
     object,

@@ -86,7 +86,7 @@ function toError({ code, facts }: Problem, object: FileObject | undefined): Plac
 const fileAndLine = /^(?<file>.+?):(?<line>\d+)(?::\d+| \S+)?$/s;
 
 /** These are about a file, even if they name no line. */
-const fileCodes = ['FILE_UNREADABLE', 'NOT_TEXT'];
+const fileCodes = ['FILE_UNREADABLE', 'NOT_TEXT', 'NOT_RENDERED'];
 
 /** Returns undefined if a problem is not about a file, but about a server, for example. */
 function parsePlace(where: string, code: string): Place | undefined {

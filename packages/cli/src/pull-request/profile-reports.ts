@@ -6,13 +6,14 @@ import {
   assessProfileChange,
   buildEmptyAnswer,
   exitCodeOf,
+  placeInManifest,
   type ProfileAnswer,
 } from '../profile-impact/answer.js';
-import { changesAgainst } from '../profile-impact/command.js';
-import { isInTheWay } from '../profile-impact/findings.js';
 import { writeLine } from '../output/sanitize.js';
-import type { Profiles } from '../shoots/profiles.js';
+import { profileAfterApply } from '../shoots/apply.js';
+import { isNamespaced, parentReference, type Profiles } from '../shoots/profiles.js';
 import { checkObject } from '../validation/check-object.js';
+import { findObject } from '../validation/identity.js';
 import { formatTitle, type Pair } from './pairs.js';
 import { describeFailure, type Failure, placeErrors, withFile } from './places.js';
 
@@ -25,55 +26,74 @@ export interface ProfileReport {
   readonly error?: Failure['error'];
 }
 
-/** What the profiles of a pull request are checked with. */
+/** What the profiles of a pull request are checked with. All is as it is after the change. */
 interface ProfileContext {
   readonly call: Call;
+  readonly options: JudgeShootOptions;
   readonly profiles: Profiles;
-  /** All Shoots and profiles as they are after the change. */
-  readonly others: readonly FileObject[];
+  readonly allProfiles: readonly FileObject[];
+  readonly shoots: readonly FileObject[];
   /** The earlier form of the Shoots that change. */
   readonly oldShoots: readonly unknown[];
-  readonly options: JudgeShootOptions;
+  /** Whether the change edits or deletes a Shoot, which shows that the files are meant to have them. */
+  readonly hadShoots: boolean;
+  /** The profiles that no order lets through, with their errors. */
+  readonly stuck: ReadonlyMap<Pair, readonly FieldError[]>;
+  /** The added profiles that the garden must have already, in a form that is not known. */
+  readonly adopted: readonly Pair[];
 }
-
-/** Whether a profile is among both the new and the old objects, and differs. */
-export const changesProfile = (
-  objects: readonly FileObject[],
-  oldObjects: readonly FileObject[],
-): boolean => objects.some(changesAgainst(oldObjects));
 
 export const hasPassed = ({ answer }: ProfileReport): boolean => exitCodeOf(answer) === 0;
 
-/** @param stuck The profiles that no order lets through, with their errors. */
 export async function reportProfiles(
   context: ProfileContext,
   pairs: readonly Pair[],
-  stuck: ReadonlyMap<Pair, readonly FieldError[]>,
 ): Promise<readonly ProfileReport[]> {
-  const { call, others, oldShoots, options } = context;
   const oldProfiles = pairs.flatMap(({ old }) => old ?? []);
+  const reports: ProfileReport[] = [];
+  for (const pair of pairs) {
+    reports.push(...(await reportProfile(pair, () => assess(context, pair, oldProfiles))));
+  }
+  return reports;
+}
 
-  async function assess(pair: Pair): Promise<ProfileAnswer> {
-    const { object, old } = pair;
-    if (old === undefined) {
-      return { ...buildEmptyAnswer(object), isNew: true, ...validateNewProfile(context, object) };
-    }
-    const change = { old, changed: object, others, oldProfiles, oldShoots };
-    const answer = await assessProfileChange(call, change, options);
+/** The verdict is that of the profile's turn in the order. The forecast is for the end. */
+async function assess(
+  context: ProfileContext,
+  pair: Pair,
+  oldProfiles: readonly FileObject[],
+): Promise<ProfileAnswer> {
+  const { call, options, allProfiles, shoots, oldShoots, hadShoots, stuck } = context;
+  const { object, old, isRemoved } = pair;
+  const refusals = stuck.get(pair) ?? [];
+  const isNew = old === undefined;
+  if (isNew) warnOfUnchecked(context, object);
 
-    // The answer is for the objects as they end up. Some of them cannot get there.
-    const known = new Set(answer.errors.map(({ detail }) => detail));
-    const blocking = (stuck.get(pair) ?? []).filter(
-      (error) => (isInTheWay(error) || error.rule === 'PROFILE-03') && !known.has(error.detail),
-    );
-    if (blocking.length === 0) return answer;
-    const errors = [...answer.errors, ...placeErrors(object, blocking)];
-    return { ...answer, allowed: false, errors };
+  const earlier = isNew ? findEmptyForm(context, pair) : old;
+  if (isRemoved || earlier === undefined) {
+    const errors = placeErrors(object, refusals);
+    return { ...buildEmptyAnswer(object), isNew, allowed: errors.length === 0, errors };
   }
 
-  const reports: ProfileReport[] = [];
-  for (const pair of pairs) reports.push(...(await reportProfile(pair, () => assess(pair))));
-  return reports;
+  const others = [...allProfiles, ...shoots];
+  const change = { old: earlier, changed: object, others, oldProfiles, oldShoots };
+  const answer = await assessProfileChange(call, change, options);
+  const errors = placeInManifest(object, profileAfterApply(earlier.value, object.value), refusals);
+  // Files without a Shoot do not show that the garden has none.
+  const knowsShoots = isNew || hadShoots || shoots.length > 0;
+  return { ...answer, isNew, errors, allowed: errors.length === 0 && knowsShoots };
+}
+
+/** A Shoot that moves to a new NamespacedCloudProfile had what one without overrides offers. */
+function findEmptyForm(context: ProfileContext, pair: Pair): FileObject | undefined {
+  const { object } = pair;
+  const isCreated = !context.adopted.includes(pair) && !context.stuck.has(pair) && !pair.stored;
+  const parent = parentReference(object.value);
+  if (!isNamespaced(object) || !isCreated || !findObject(context.allProfiles, parent)) {
+    return undefined;
+  }
+  const spec = { parent: { kind: parent.kind, name: parent.name } };
+  return { ...object, value: { ...object.value, spec } };
 }
 
 export async function reportProfilesInGarden(
@@ -92,20 +112,20 @@ export async function reportProfilesInGarden(
   return reports;
 }
 
-/** Returns no report if `assess` finds that the profile does not change. */
+/** Returns no report if `findAnswer` finds that the profile does not change. */
 async function reportProfile(
   { object, old, isRemoved, problem }: Pair,
-  assess: () => Promise<ProfileAnswer | undefined>,
+  findAnswer: () => Promise<ProfileAnswer | undefined>,
 ): Promise<readonly ProfileReport[]> {
   const title = formatTitle(object);
   const empty = { ...buildEmptyAnswer(object), isNew: old === undefined };
-  if (isRemoved) return [{ title, change: 'removed', answer: { ...empty, allowed: true } }];
 
   try {
     if (problem !== undefined) throw problem;
-    const answer = await assess();
+    const answer = await findAnswer();
     if (answer === undefined) return [];
-    return [{ title, change: answer.isNew ? 'added' : 'changed', answer: withFiles(answer) }];
+    const ifKept = answer.isNew ? 'added' : 'changed';
+    return [{ title, change: isRemoved ? 'removed' : ifKept, answer: withFiles(answer) }];
   } catch (thrown) {
     const { error, errors } = describeFailure(thrown, [object, old]);
     const change = old === undefined ? 'added' : 'changed';
@@ -113,15 +133,11 @@ async function reportProfile(
   }
 }
 
-function validateNewProfile(
-  { call, profiles, options }: ProfileContext,
-  object: FileObject,
-): Pick<ProfileAnswer, 'allowed' | 'errors'> {
-  const { errors, unchecked } = checkObject(object.value, undefined, profiles, options);
+function warnOfUnchecked({ call, profiles, options }: ProfileContext, object: FileObject): void {
+  const { unchecked } = checkObject(object.value, undefined, profiles, options);
   for (const warning of unchecked?.warnings ?? []) {
     writeLine(call.stderr, `warning: ${object.where()}: ${formatTitle(object)}: ${warning}`);
   }
-  return { allowed: errors.length === 0, errors: placeErrors(object, errors) };
 }
 
 const withFiles = (answer: ProfileAnswer): ProfileAnswer => ({

@@ -78,7 +78,10 @@ function headline(report: Report): string {
   const pools = listMaintainedPools(report);
   const verdict = formatVerdict({
     allowed,
-    unresolved: shoots.flatMap(({ change }) => change.unresolved ?? []),
+    unresolved: [
+      ...shoots.flatMap(({ change }) => change.unresolved ?? []),
+      ...report.unchecked.filter(({ code }) => code === 'oldProfile').map(({ code }) => code),
+    ],
     assumed:
       shoots.some(({ change, isTouched }) => isTouched && change.assumed !== undefined) ||
       pools.some(({ isAssumed }) => isAssumed),
@@ -111,11 +114,14 @@ function orderBlocks({ order, split }: Report, maxNames: number): readonly Block
   });
   const splits = split.map(({ profile, users }) => [
     `No order works: ${profile} takes away what is in use, and its users need its new form to move on. Split the change:`,
-    `  Step 1: change ${profile}, but keep what it would take away`,
+    `  Step 1: change ${profile}, but keep what is in use; a version may stay as deprecated`,
     `  Step 2: change ${listSome(users, maxNames)}`,
-    `  Step 3: in a later pull request, take the rest away`,
+    '  Step 3: in a later pull request, take that away',
   ]);
-  return [...section('Gardener accepts the change only in this order:', steps), ...splits];
+  return [
+    ...section('Gardener does not accept every order. Apply the change in this one:', steps),
+    ...splits,
+  ];
 }
 
 const listJudged = ({ shoots }: Report): readonly ShootReport[] =>
@@ -143,16 +149,18 @@ function shootSection(shoot: ShootReport, isWide: boolean): CommentSection {
   return { heading: `shoot ${title} (${where})`, blocks: impactBlocks(change, isWide) };
 }
 
-/** A removed profile has no section, because `removalBlocks` names it. */
+/** A profile that may be removed has no section, because `removalBlocks` names it. */
 function profileSection(profile: ProfileReport, isWide: boolean): readonly CommentSection[] {
   const { title, change, answer, error } = profile;
-  if (change === 'removed') return [];
-
   const errors = answer.errors.map(errorLine);
+  if (change === 'removed') {
+    const blocks = [truncateLines(errors, isWide ? Infinity : maxNamesInComment, '  ')];
+    return answer.allowed ? [] : [{ heading: `${title} is still in use`, blocks }];
+  }
   if (error !== undefined) return [{ heading: `${title} could not be checked`, blocks: [errors] }];
 
   const heading = `${title} (${answer.where})`;
-  if (change === 'changed') {
+  if (change === 'changed' || answer.pools.length > 0) {
     return [{ heading, blocks: [verdictBlock(answer), ...detailBlocks(answer, isWide)] }];
   }
   const verdict = answer.allowed ? 'The new profile is valid.' : 'The new profile is not valid:';
@@ -228,21 +236,24 @@ function summaryLines(report: Report, maxNames: number): readonly string[] {
   const drainedLater = new Set(pools.filter(isDrained).map(shootNameOf));
   const drainedTitles = new Set([...whose(drainsNodes).map(({ title }) => title), ...drainedLater]);
   const drained = [...drainedTitles].map((title) => ({ title }));
-  const all = new Set([...shoots.map(({ title }) => title), ...pools.map(shootNameOf)]);
+  const all = new Set([
+    ...shoots.filter(({ shoot }) => shoot !== '').map(({ title }) => title),
+    ...pools.map(shootNameOf),
+  ]);
   const certainty = guessed.length > 0 ? 'As far as is known, nodes' : 'Nodes';
   const drainCount = `${certainty} are drained in ${drained.length} of ${all.size} Shoots`;
   const unaffected = whose((change) => isUntouched(change) && change.assumed === undefined).filter(
     ({ title }) => !drainedLater.has(title),
   );
   const kept = profiles.filter(({ change }) => change !== 'removed');
-  const failedProfiles = kept.filter(
+  const failedProfiles = profiles.filter(
     ({ answer }) =>
       !answer.allowed ||
       answer.unanswered.length > 0 ||
       answer.pools.some(({ worse }) => worse.includes('stranded')),
   );
   // A changed profile may still force an update of these Shoots, which its own section says.
-  const hasChangedProfile = profiles.some(({ change }) => change === 'changed');
+  const hasChangedProfile = kept.length > 0;
 
   return [
     ...list('Profiles that are refused, strand a pool or were not fully checked', failedProfiles),
@@ -268,6 +279,6 @@ function summaryLines(report: Report, maxNames: number): readonly string[] {
     ...list('Hibernated, so no node is updated', inHibernation('stays')),
     ...list('Waking up from hibernation', inHibernation('ends')),
     ...list('The change waits for the maintenance window in', waiting),
-    ...(drained.length === 0 ? [`${drainCount}.`] : list(drainCount, drained)),
+    ...(drained.length === 0 && all.size > 0 ? [`${drainCount}.`] : list(drainCount, drained)),
   ];
 }

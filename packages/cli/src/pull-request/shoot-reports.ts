@@ -34,7 +34,7 @@ type Assess = (call: Call) => Assessment | Promise<Assessment>;
 
 export async function reportShoot(call: Call, pair: Pair, assess: Assess): Promise<ShootReport> {
   const { object, old, problem } = pair;
-  const title = formatShootName(object) || object.where();
+  const title = formatShootName(pair.stored ?? object) || object.where();
   const { name, namespace } = identityOf(object.value);
   const subject = {
     title,

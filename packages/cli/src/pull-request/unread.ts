@@ -3,8 +3,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '@gardener-inplace/api/internal';
 import type { UncheckedPart } from '@gardener-inplace/validation';
-import { listSome } from '../output/summarize.js';
+import { grouped, listSome } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
+import { identityKey } from '../validation/identity.js';
 import { pathInRevision, pathOf, type Revision } from './revision.js';
 
 const maxNamedFiles = 3;
@@ -17,14 +18,14 @@ export function listUnreadProblems(base: Revision | undefined, head: Revision): 
   });
   return [
     ...unreadable.map(([, { problem }]) => problem),
-    ...(base ? [...listChangedWrappers(base, head), ...listChangedKustomizations(base, head)] : []),
+    ...(base ? [...listChangedWrappers(base, head), ...listChangedInclusions(base, head)] : []),
   ];
 }
 
 function listChangedWrappers(base: Revision, head: Revision): readonly Problem[] {
-  const oldByPath = groupBy(base.wrappers, (wrapper) => pathOf(base, wrapper));
+  const oldByIdentity = groupBy(base.wrappers, ({ value }) => identityKey(value));
   const changed = head.wrappers.filter((wrapper) => {
-    const old = oldByPath.get(pathOf(head, wrapper)) ?? [];
+    const old = oldByIdentity.get(identityKey(wrapper.value)) ?? [];
     return !old.some(({ value }) => isDeepStrictEqual(value, wrapper.value));
   });
   return changed.map(
@@ -37,37 +38,32 @@ function listChangedWrappers(base: Revision, head: Revision): readonly Problem[]
   );
 }
 
-/** A kustomization creates or deletes a Shoot if it starts or stops including a file that stays. */
-function listChangedKustomizations(base: Revision, head: Revision): readonly Problem[] {
+/** A Shoot is created or deleted if its file stays, but a renderer starts or stops applying it. */
+function listChangedInclusions(base: Revision, head: Revision): readonly Problem[] {
   const oldFiles = listFiles(base);
   const newFiles = listFiles(head);
-  const oldIncluded = listIncluded(base);
-  const newIncluded = listIncluded(head);
-  const problems: Problem[] = [];
-  for (const [path, { where }] of new Map([...oldIncluded, ...newIncluded])) {
-    const before = oldIncluded.get(path)?.files ?? new Set<string>();
-    const after = newIncluded.get(path)?.files ?? new Set<string>();
-    const toggled = [...before, ...after]
-      .filter((file) => oldFiles.has(file) && newFiles.has(file))
-      .find((file) => before.has(file) !== after.has(file));
-    if (toggled === undefined) continue;
-
-    const verb = after.has(toggled) ? 'now includes' : 'no longer includes';
-    const detail = `the kustomization ${verb} ${toggled}`;
-    const help = 'pass the output of `kubectl kustomize` for each branch';
-    problems.push(new Problem('NOT_RENDERED', { where: `${where}:1`, detail, help }));
-  }
-  return problems;
+  const before = listInclusions(base);
+  const after = listInclusions(head);
+  const toggled = [...before, ...after].filter(([key, { file, owner }]) => {
+    const fileStays = oldFiles.has(file) && newFiles.has(file);
+    return fileStays && before.has(key) !== after.has(key) && !head.unreadable.has(owner);
+  });
+  return grouped(toggled, ([, { where }]) => where).map(([[key, { file, where }]]) => {
+    const verb = after.has(key) ? 'now applies' : 'no longer applies';
+    const help = 'pass the objects of each branch as they are rendered';
+    return new Problem('NOT_RENDERED', { where, detail: `this ${verb} ${file}`, help });
+  });
 }
 
 const listFiles = (revision: Revision): ReadonlySet<string> =>
   new Set(revision.objects.map((object) => pathOf(revision, object)));
 
-const listIncluded = ({ paths, renderers }: Revision) =>
+const listInclusions = ({ paths, renderers }: Revision) =>
   new Map(
-    Array.from(renderers.includedFiles, ([where, included]) => {
-      const files = new Set(included.map((file) => pathInRevision(paths, file)));
-      return [pathInRevision(paths, where), { where, files }];
+    renderers.inclusions.map((inclusion) => {
+      const file = pathInRevision(paths, inclusion.file);
+      const owner = inclusion.owner && pathInRevision(paths, inclusion.owner);
+      return [`${owner} ${file}`, { file, owner, where: inclusion.where }];
     }),
   );
 
@@ -87,6 +83,7 @@ export function listUnreadParts(base: Revision | undefined, head: Revision): Unc
       : [{ code, detail: `${subject}: ${listSome(places, maxNamedFiles)}.` }];
   return [
     ...part('unreadableBase', 'What was in the old files that cannot be read', brokenBefore),
+    ...part('linkedFolders', 'Links to folders in', head.skipsFolders ? head.paths : []),
     ...part('notText', 'Files that are not text', binary),
     ...part('wrappedObjects', 'Shoots and profiles inside other objects', wrappers),
     ...part('remoteSources', 'What comes from charts or other repositories', [

@@ -13,6 +13,8 @@ export interface Overlay {
   readonly fields: Readonly<Record<string, unknown>>;
   /** The Shoots and profiles among those objects. */
   readonly shoots: readonly FileObject[];
+  /** Those of the whole repository, which it may reach in ways that cannot be followed. */
+  readonly allShoots: readonly FileObject[];
   /** The folder in which its patch files are. */
   readonly folder: string;
 }
@@ -42,7 +44,7 @@ export async function findChangingField(
   for (const [name, value] of Object.entries(overlay.fields)) {
     if (!hasEffect(name, value) || fieldsForOthers.includes(name)) continue;
     if (!patchFields.includes(name)) {
-      if (changesShoot(name, value, overlay.shoots)) return name;
+      if (changesShoot(name, value, overlay)) return name;
       continue;
     }
     for (const patch of [value].flat()) {
@@ -53,19 +55,19 @@ export async function findChangingField(
 }
 
 /** A field that is not known here changes all that it is applied to. */
-function changesShoot(name: string, value: unknown, shoots: readonly FileObject[]): boolean {
+function changesShoot(name: string, value: unknown, { shoots, allShoots }: Overlay): boolean {
   if (name === 'namespace' || name === 'targetNamespace') {
     const identities = shoots.map((shoot) => identityOf(shoot.value));
     return identities.some(({ kind, namespace }) => kind !== 'CloudProfile' && namespace !== value);
   }
-  if (name === 'postBuild') return shoots.some((shoot) => hasVariable(shoot.value));
+  if (name === 'postBuild') return allShoots.some((shoot) => hasVariable(shoot.value));
   return shoots.length > 0 || mentionsShoot(value);
 }
 
 const hasVariable = (value: unknown): boolean => JSON.stringify(value).includes('${');
 
 /** Searches a value and the YAML in its strings. */
-export const mentionsShoot = (value: unknown): boolean =>
+const mentionsShoot = (value: unknown): boolean =>
   mayHoldShoot(JSON.stringify(value ?? '').replaceAll(/\\[nt]/g, ' '));
 
 /**
@@ -74,13 +76,19 @@ export const mentionsShoot = (value: unknown): boolean =>
  */
 async function patchesShoot(
   patch: unknown,
-  { shoots, folder }: Overlay,
+  { shoots, allShoots, folder }: Overlay,
   probeFile: ProbeFile,
 ): Promise<boolean> {
   const file = typeof patch === 'string' ? patch : stringAt(patch, 'path');
   if (file !== '' && (await probeFile(resolve(folder, file)))) return true;
   if (mentionsShoot(patch)) return true;
-  return shoots.length > 0 && listTargets(patch).some(selectsAnyKind);
+  return listTargets(patch)
+    .filter(selectsAnyKind)
+    .some((target) => {
+      const name = stringAt(target, 'name');
+      if (!/^[\w-]+$/.test(name)) return shoots.length > 0;
+      return allShoots.some(({ value }) => identityOf(value).name === name);
+    });
 }
 
 function listTargets(patch: unknown): readonly unknown[] {
@@ -90,7 +98,7 @@ function listTargets(patch: unknown): readonly unknown[] {
   return targets.map((each: unknown) => (isRecord(each) ? each['select'] : undefined));
 }
 
-/** kustomize reads the kind and the group of a target as regular expressions. */
+/** kustomize reads the kind, the group and the name of a target as regular expressions. */
 function selectsAnyKind(target: unknown): boolean {
   const group = stringAt(target, 'group');
   const isOtherGroup = /^[\w.-]+$/.test(group) && group !== 'core.gardener.cloud';

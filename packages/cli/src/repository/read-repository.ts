@@ -1,6 +1,6 @@
 // Reads the Shoots and profiles of files and folders that may hold anything else too, such as the
 // root of a repository.
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { isRecord } from '@gardener-inplace/api/internal';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { FileObject } from '../files/file-object.js';
@@ -11,7 +11,7 @@ import { visitFiles } from '../files/visit-objects.js';
 import type { Problem } from '../problem/problem.js';
 import { identityOf, stringAt } from '../validation/identity.js';
 import { listDeliveries } from './gitops.js';
-import { findMentions, type Mentions } from './mentions.js';
+import { findMentions, mayHoldShoot, type Mentions } from './mentions.js';
 import { isKustomizationFile, Renderers, withoutCharts } from './renderers.js';
 
 /** Files are named as in messages. */
@@ -24,7 +24,9 @@ export interface Repository {
   readonly unreadable: ReadonlyMap<string, UnreadableFile>;
   /** The objects that have a Shoot or a profile inside them, as the values of a chart may. */
   readonly wrappers: readonly FileObject[];
-  readonly renderers: Pick<Renderers, 'remoteSources' | 'includedFiles'>;
+  readonly renderers: Pick<Renderers, 'remoteSources' | 'inclusions'>;
+  /** Whether subfolders, or links to folders, were not followed. */
+  readonly skipsFolders: boolean;
 }
 
 export interface UnreadableFile extends Mentions {
@@ -54,7 +56,13 @@ export async function readRepository(
   const isExcluded = ({ path, isFromFolder }: ListedFile): boolean =>
     isFromFolder && inner.some((each) => each === resolve(path) || isInside(each, resolve(path)));
 
-  const listed = await listFiles(source, paths, { mayHaveNoFiles: mayBeEmpty });
+  let skipsFolders = false;
+  const listed = await listFiles(source, paths, {
+    mayHaveNoFiles: mayBeEmpty,
+    onSkippedFolders: () => {
+      skipsFolders = true;
+    },
+  });
   const files = await withoutCharts(
     source,
     listed.filter((file) => !isExcluded(file)),
@@ -63,13 +71,26 @@ export async function readRepository(
 
   const renderers = new Renderers(source, { roots, shootsByFile });
   for (const file of files.filter(isKustomizationFile)) await renderers.checkKustomization(file);
-  for (const object of deliveries) await renderers.checkDelivery(object);
+  for (const { object, file } of deliveries) await renderers.checkDelivery(object, file);
 
   const unreadable = new Map<string, UnreadableFile>();
   for (const [file, problem] of problems) {
-    unreadable.set(file, { problem, ...(await findMentions(source, file)) });
+    const mentions = await findMentions(source, file);
+    const mayChangeShoot =
+      isKustomizationFile({ path: file }) && renderers.hasShootsIn(dirname(file));
+    unreadable.set(file, {
+      problem,
+      ...mentions,
+      mayHoldShoot: mentions.mayHoldShoot || mayChangeShoot,
+    });
   }
-  return { ...content, objects: [...shootsByFile.values()].flat(), unreadable, renderers };
+  return {
+    ...content,
+    objects: [...shootsByFile.values()].flat(),
+    unreadable,
+    renderers,
+    skipsFolders,
+  };
 }
 
 async function listRoots(paths: readonly string[]): Promise<readonly string[]> {
@@ -82,7 +103,7 @@ async function readFiles(source: FileSource, files: readonly ListedFile[]) {
     files.map(({ path }): [string, FileObject[]] => [resolve(path), []]),
   );
   const firstByKind = new Map<string, FileObject>();
-  const deliveries: FileObject[] = [];
+  const deliveries: { object: FileObject; file: string }[] = [];
   const wrappers: FileObject[] = [];
   const problems = new Map<string, Problem>();
 
@@ -95,7 +116,7 @@ async function readFiles(source: FileSource, files: readonly ListedFile[]) {
 
     const { kind } = identityOf(value);
     if (!firstByKind.has(kind)) firstByKind.set(kind, object);
-    if (listDeliveries(value).length > 0) deliveries.push(object);
+    if (listDeliveries(value, file.path).length > 0) deliveries.push({ object, file: file.path });
     else if (wrapsShoot(value)) wrappers.push(object);
     else if (firstByKind.get(kind) !== object) return undefined;
     return object;
@@ -137,7 +158,12 @@ function wrapsShoot(object: unknown): boolean {
     if (isRecord(value) && isShootOrProfile(value) && isRecord(value['spec'])) return true;
     for (const member of Object.values(value as object)) {
       if (typeof member === 'object' && member !== null) values.add(member);
+      if (typeof member === 'string' && isManifestOfShoot(member)) return true;
     }
   }
   return false;
 }
+
+/** A ConfigMap may hold manifests as text, for a controller that applies them. */
+const isManifestOfShoot = (text: string): boolean =>
+  text.includes('core.gardener.cloud/') && /^ *spec:/m.test(text) && mayHoldShoot(text);

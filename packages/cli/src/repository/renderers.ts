@@ -14,13 +14,11 @@ import {
   isChart,
   isInside,
   type Kustomization,
-  notRendered,
   readKustomization,
   resourcesOf,
 } from '../files/unrendered.js';
 import { Problem } from '../problem/problem.js';
-import { identityOf } from '../validation/identity.js';
-import { listDeliveries } from './gitops.js';
+import { type Delivery, listDeliveries } from './gitops.js';
 import { findMentions } from './mentions.js';
 import { findChangingField } from './overlays.js';
 
@@ -41,7 +39,7 @@ export async function withoutCharts(
       ofCharts.add(resolve(path));
       if (!(await findMentions(source, path)).mayHoldShoot) continue;
       const detail = `the Helm chart can make a Shoot or a profile from ${path}`;
-      throw notRendered(file.name, detail, `helm template ${folder}`);
+      throw notApplied(file.name, detail, '`helm template` for the top chart');
     }
   }
   return files.filter(({ path }) => !ofCharts.has(resolve(path)));
@@ -62,6 +60,14 @@ export interface ReadFiles {
   readonly shootsByFile: ReadonlyMap<string, readonly FileObject[]>;
 }
 
+/** A file with Shoots or profiles, and what applies it. */
+interface Inclusion {
+  readonly file: string;
+  /** The path of a kustomization. Empty for all GitOps objects, which may be renamed or moved. */
+  readonly owner: string;
+  readonly where: string;
+}
+
 /** One search for the files that a kustomization or a GitOps object applies. */
 interface Walk {
   /** Its place, for messages. */
@@ -73,10 +79,10 @@ interface Walk {
 export class Renderers {
   /** The places that take objects from another repository, or from a chart. */
   readonly remoteSources = new Set<string>();
-  /** The files with Shoots or profiles that each kustomization includes. */
-  readonly includedFiles = new Map<string, readonly string[]>();
+  readonly inclusions: Inclusion[] = [];
   private readonly kustomizations = new Map<string, Kustomization | undefined>();
   private readonly filesWithShoots: readonly string[];
+  private readonly allShoots: readonly FileObject[];
 
   constructor(
     private readonly source: FileSource,
@@ -84,6 +90,7 @@ export class Renderers {
   ) {
     const entries = [...read.shootsByFile].filter(([, shoots]) => shoots.length > 0);
     this.filesWithShoots = entries.map(([path]) => path);
+    this.allShoots = entries.flatMap(([, shoots]) => shoots);
   }
 
   /** @throws Problem `NOT_RENDERED` if the kustomization can change a Shoot or a profile. */
@@ -92,7 +99,7 @@ export class Renderers {
     const kustomization = await this.readKustomizationOf(folder);
     if (kustomization === undefined) return;
     const refuse = (detail: string): Problem =>
-      notRendered(name, `the kustomization ${detail}`, `kubectl kustomize ${dirname(path)}`);
+      notApplied(name, `the kustomization ${detail}`, '`kubectl kustomize` for the top overlay');
 
     const files = await this.listFilesWithShoots(folder, { origin: name, visited: new Set() });
     const unread = files.find((file) => !this.read.shootsByFile.has(file));
@@ -102,45 +109,76 @@ export class Renderers {
 
     const field = await this.findChangingField(kustomization.fields, files, folder);
     if (field !== undefined) throw refuse(`can change a Shoot or a profile with ${field}`);
-    this.includedFiles.set(path, files);
+    for (const file of files) this.inclusions.push({ file, owner: path, where: `${name}:1` });
   }
 
   /** @throws Problem `NOT_RENDERED` if an object of Flux or Argo CD can change one. */
-  async checkDelivery(object: FileObject): Promise<void> {
-    for (const { path, fields, command } of listDeliveries(object.value)) {
-      const folder = path === undefined ? undefined : this.findFolder(path);
+  async checkDelivery(object: FileObject, file: string): Promise<void> {
+    for (const delivery of listDeliveries(object.value, file)) {
       const walk = { origin: object.where(), visited: new Set<string>() };
-      if (folder === undefined) this.remoteSources.add(walk.origin);
+      const folders = this.findFolders(delivery, file);
+      if (folders.length === 0) this.remoteSources.add(walk.origin);
 
-      const files = folder === undefined ? [] : await this.listFilesWithShoots(folder, walk);
-      const field = await this.findChangingField(fields, files, folder ?? '');
-      if (field === undefined) continue;
-      const { kind, name } = identityOf(object.value);
-      const detail = `the ${kind} ${name} can change a Shoot or a profile with ${field}`;
-      throw notRendered(object.where(), detail, command);
+      const files: string[] = [];
+      for (const folder of folders) files.push(...(await this.listFilesWithShoots(folder, walk)));
+      const field = await this.findChangingField(delivery.fields, files, folders[0] ?? '');
+      if (field !== undefined) {
+        const detail = `this can change a Shoot or a profile with ${field}`;
+        throw notApplied(walk.origin, detail, `\`${delivery.command}\``);
+      }
+      for (const each of files) this.inclusions.push({ file: each, owner: '', where: walk.origin });
     }
   }
 
-  private findChangingField(
-    fields: Kustomization['fields'],
-    files: readonly string[],
-    folder: string,
-  ): Promise<string | undefined> {
-    const shoots = files.flatMap((file) => this.read.shootsByFile.get(file) ?? []);
-    return findChangingField({ fields, shoots, folder }, (path) => this.mayHoldShoot(path));
+  hasShootsIn(folder: string): boolean {
+    return this.filesWithShoots.some((file) => isInside(resolve(folder), file));
   }
 
-  /** The user may have named a subfolder of the repository, so its parents are tried too. */
-  private findFolder(path: string): string | undefined {
-    const candidates = this.read.roots.flatMap((root) => {
-      const names = root.split(sep);
-      return names.map((_, index) => join(names.slice(0, names.length - index).join(sep), path));
-    });
+  /** A component is a kustomization that is applied to the files of its user. */
+  private async findChangingField(
+    { components = [], ...fields }: Kustomization['fields'],
+    files: readonly string[],
+    folder: string,
+    visited = new Set<string>(),
+  ): Promise<string | undefined> {
+    const { allShoots } = this;
+    const shoots = files.flatMap((file) => this.read.shootsByFile.get(file) ?? []);
+    const field = await findChangingField({ fields, shoots, allShoots, folder }, (path) =>
+      this.mayHoldShoot(path),
+    );
+    if (field !== undefined) return field;
+
+    for (const path of listPaths(folder, components).filter((each) => !visited.has(each))) {
+      visited.add(path);
+      const component = await this.readKustomizationOf(path);
+      const changesShoot = component
+        ? await this.findChangingField(component.fields, files, path, visited)
+        : shoots.length > 0;
+      if (changesShoot) return 'components';
+    }
+    return undefined;
+  }
+
+  /** Returns no folder if the path is not in this repository. */
+  private findFolders({ path, from }: Delivery, file: string): readonly string[] {
+    if (path === undefined) return [];
+    if (from === 'ownFolder') return [resolve(dirname(file))];
+    if (from === 'anyFolder') {
+      // The root of an artifact says nothing about where it comes from.
+      const ending = resolve(sep, path);
+      const folders = [...this.read.shootsByFile.keys()].flatMap(listParents);
+      return ending === sep ? [] : [...new Set(folders.filter((each) => each.endsWith(ending)))];
+    }
+
+    // The user may have named a subfolder of the repository, so its parents are tried too.
+    const { roots } = this.read;
     const overlaps = (folder: string): boolean =>
-      this.read.roots.some((root) => isWithin(root, folder) || isWithin(folder, root));
-    return candidates
-      .map((each) => resolve(each))
-      .find((each) => overlaps(each) && existsSync(each));
+      roots.some((root) => isWithin(root, folder) || isWithin(folder, root));
+    const found = roots
+      .flatMap((root) => [root, ...listParents(root)])
+      .map((folder) => resolve(join(folder, path)))
+      .find((folder) => overlaps(folder) && existsSync(folder));
+    return found === undefined ? [] : [found];
   }
 
   /** A folder with a kustomization has what that lists. Any other has all that is below it. */
@@ -158,8 +196,8 @@ export class Renderers {
       return this.filesWithShoots.filter((file) => isInside(path, file));
     }
     const files: string[] = [];
-    for (const name of resourcesOf(kustomization)) {
-      const resource = resolve(path, name);
+    const names = [resourcesOf(kustomization), kustomization.fields['components']].flat();
+    for (const resource of listPaths(path, names)) {
       if (existsSync(resource)) files.push(...(await this.listFilesWithShoots(resource, walk)));
       else this.remoteSources.add(walk.origin);
     }
@@ -186,8 +224,25 @@ export class Renderers {
   }
 }
 
+/** The nearest comes first. */
+function listParents(path: string): readonly string[] {
+  const parent = dirname(path);
+  return parent === path ? [] : [parent, ...listParents(parent)];
+}
+
+/** The place may be a base or a subchart, whose own output lacks what its users change. */
+const notApplied = (where: string, detail: string, command: string): Problem =>
+  new Problem('NOT_RENDERED', {
+    where,
+    detail,
+    help: `pass the objects as they are finally applied, for each branch: the output of ${command}`,
+  });
+
+const listPaths = (folder: string, names: unknown): readonly string[] =>
+  [names].flat().flatMap((name) => (typeof name === 'string' ? resolve(folder, name) : []));
+
 const isWithin = (folder: string, path: string): boolean =>
   path === folder || isInside(folder, path);
 
-export const isKustomizationFile = ({ path }: ListedFile): boolean =>
+export const isKustomizationFile = ({ path }: Pick<ListedFile, 'path'>): boolean =>
   kustomizationNames.includes(basename(path));

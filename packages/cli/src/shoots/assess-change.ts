@@ -25,7 +25,7 @@ export interface ShootFiles {
   readonly old: FileObject | undefined;
   /** The Shoot from `--shoots`. */
   readonly stored?: FileObject | undefined;
-  /** Whether it has an old manifest that cannot be read. */
+  /** Whether it exists, but its old manifest cannot be read or is one of two. */
   readonly isRepaired?: boolean;
 }
 
@@ -38,7 +38,7 @@ export interface ProfileSources {
 
 const creationNote = 'no old Shoot has this name and namespace, so its creation is checked';
 const repairNote =
-  'the old manifest cannot be read, so the Shoot is checked as if it were new; pass the stored Shoot to be sure';
+  'the old files do not show how the Shoot runs, so it is checked as if it were new; pass the stored Shoot to be sure';
 
 /** Assesses a change with the plugin's own rules. */
 export function assessFromFiles(
@@ -81,6 +81,12 @@ function readChange(call: Call, { object, old, stored }: ShootFiles) {
     return { old: previous, shoot: shootAfterApply(previous, manifest) as Shoot };
   }
   const current = requireStructure<Shoot>(stored, 'Shoot');
+  const stated = listShootVersions(previous);
+  const newer = listShootVersions(current).filter((version) => !stated.includes(version));
+  if (previous !== undefined && newer.length > 0) {
+    const versions = [...new Set(newer)].join(', ');
+    writeLine(call.stderr, `note: the stored Shoot runs ${versions}, which its old manifest lacks`);
+  }
   return { old: current, shoot: shootAfterChange(current, previous, manifest) };
 }
 

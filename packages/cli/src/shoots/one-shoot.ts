@@ -6,7 +6,7 @@ import { print } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { listSome } from '../output/summarize.js';
 import {
-  changesAgainst,
+  listChangedProfiles,
   type ImpactFiles,
   joinSources,
   readStoredObjects,
@@ -32,7 +32,8 @@ export async function answerForShoot(
   files: ImpactFiles,
   options: JudgeShootOptions,
 ): Promise<number> {
-  const { change, unchecked } = await assess(call, files, options);
+  const { change, unchecked: ofShoot } = await assess(call, files, options);
+  const unchecked = [...files.unread, ...describeChangedProfiles(call, files), ...ofShoot];
   const blocks = (isWide: boolean) => [
     ...impactBlocks(change, isWide),
     ...uncheckedBlocks(unchecked),
@@ -47,9 +48,10 @@ export async function answerForShoot(
 
 async function assess(
   call: Call,
-  { objects, oldObjects }: ImpactFiles,
+  files: ImpactFiles,
   options: JudgeShootOptions,
 ): Promise<Assessment & { readonly unchecked: readonly UncheckedPart[] }> {
+  const { objects, oldObjects } = files;
   const object = chooseShoot(call, objects, call.positionals[0]);
   if (oldObjects === undefined) {
     return { ...(await assessInGarden(call, object, options)), unchecked: uncheckedInGarden };
@@ -61,15 +63,20 @@ async function assess(
   const old = findOldShoot(call, oldObjects, object);
   warnOfOtherShoots(call, oldObjects, old);
 
-  // With a name as the argument, the files may change a profile too.
-  const oldProfiles = oldObjects.filter(changesAgainst(objects));
-  const before =
-    oldProfiles.length > 0 ? createProfiles(call, fromFlag, objects, oldProfiles) : after;
+  const changesProfile = listChangedProfiles(call, files).length > 0;
+  const before = changesProfile ? createProfiles(call, fromFlag, oldObjects) : after;
   const stored = createStoredFinder(call, storedObjects)(object);
   return {
     ...assessFromFiles(call, { object, old, stored }, { before, after }, options),
     unchecked: uncheckedForShoots(stored === undefined && !isStored(old)),
   };
+}
+
+/** With the name of a Shoot as the argument, the files may change a profile too. */
+function describeChangedProfiles(call: Call, files: ImpactFiles): readonly UncheckedPart[] {
+  if (listChangedProfiles(call, files).length === 0) return [];
+  const detail = 'The profiles that change too. To check them, leave out the name of the Shoot.';
+  return [{ code: 'changedProfiles', detail }];
 }
 
 /** The old file may be a dump of the garden, but also a branch whose other Shoots were deleted. */

@@ -3,20 +3,32 @@ import { type FileObject, noObject } from '../files/file-object.js';
 import { structureProblem } from '../files/kinds.js';
 import type { FileSource } from '../files/list-files.js';
 import { withoutCopies } from '../files/read-objects.js';
-import { findShootKindError, readRepository } from '../repository/read-repository.js';
+import {
+  findShootKindError,
+  readRepository,
+  type Repository,
+} from '../repository/read-repository.js';
 
 type Objects = readonly [FileObject, ...FileObject[]];
 
-/**
- * Reads Shoots and profiles. The result also has the first object of each other kind.
- *
- * @throws Problem for a file that cannot be read and may hold one, or if there is no object.
- */
-export async function readShootsAndProfiles(
+/** Reads Shoots and profiles. The result also has the first object of each other kind. */
+export const readShootsAndProfiles = async (
   source: FileSource,
   paths: readonly string[],
-): Promise<Objects> {
-  const { objects, others, unreadable } = await readRepository(source, paths);
+): Promise<Objects> => requireReadable(await readRepository(source, paths), paths);
+
+/** Does the same, and checks the kinds as `requireShootFiles` does. */
+export const readShootFiles = async (
+  source: FileSource,
+  paths: readonly string[],
+  name: string | undefined,
+): Promise<Objects> => requireShootFiles({ ...(await readRepository(source, paths)), paths }, name);
+
+/** @throws Problem for a file that cannot be read and may hold one, or if there is no object. */
+function requireReadable(
+  { objects, others, unreadable }: Repository,
+  paths: readonly string[],
+): Objects {
   const problems = [...unreadable.values()];
   const lost = problems.find(({ mayHoldShoot }) => mayHoldShoot);
   if (lost !== undefined) throw lost.problem;
@@ -27,16 +39,14 @@ export async function readShootsAndProfiles(
 }
 
 /**
- * Does the same. Unless the user names a Shoot, a Shoot with a missing or misspelt kind is an
- * error, because its change would otherwise pass unchecked.
+ * Unless the user names a Shoot, a Shoot with a missing or misspelt kind is an error, because its
+ * change would otherwise pass unchecked.
  */
-export async function readShootFiles(
-  source: FileSource,
-  paths: readonly string[],
+export function requireShootFiles(
+  repository: Repository & { readonly paths: readonly string[] },
   name: string | undefined,
-): Promise<Objects> {
-  const objects = await readShootsAndProfiles(source, paths);
-
+): Objects {
+  const objects = requireReadable(repository, repository.paths);
   const hasShoot = objects.some(({ value }) => value['kind'] === 'Shoot');
   if (name !== undefined || !hasShoot) return objects;
 

@@ -88,7 +88,7 @@ export function findOldShoot(
 
 /**
  * Returns a function that finds the stored form of a manifest among the objects from `--shoots`.
- * It warns of a Shoot that they lack, or have in several namespaces.
+ * It says if they lack a Shoot, or if a manifest leaves it open which one it is.
  */
 export function createStoredFinder(
   { flags, stderr }: Call,
@@ -97,14 +97,22 @@ export function createStoredFinder(
   const find = indexObjects(stored);
   return (manifest, { isNew } = { isNew: false }) => {
     const identity = identityOf(manifest.value);
-    const match = find({ ...identity, namespace: identity.namespace || (flags.namespace ?? '') });
-    if (match === undefined && stored.length > 0 && !isNew && identity.kind === 'Shoot') {
-      const name = formatShootName(manifest);
+    const namespace = identity.namespace || (flags.namespace ?? '');
+    const match = find({ ...identity, namespace });
+    if (identity.kind !== 'Shoot' || stored.length === 0) return match;
+
+    const name = formatShootName(manifest);
+    if (match === undefined && !isNew) {
       writeLine(
         stderr,
         `warning: --shoots has no single Shoot ${name}, so its old manifest stands in`,
       );
     }
+    if (match === undefined || identityOf(match.value).namespace === namespace) return match;
+
+    // Only the name fits, which another project may use too.
+    if (isNew) return undefined;
+    writeLine(stderr, `note: assuming that the Shoot ${name} is ${formatShootName(match)}`);
     return match;
   };
 }

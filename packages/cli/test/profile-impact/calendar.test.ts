@@ -65,14 +65,14 @@ it('has the calendar in its JSON', async () => {
   ]);
 });
 
-it('names the lowest version that must reach a stranded image', async () => {
+it('has one remedy for all pools that get stuck at the same version', async () => {
   const far = offering(
     ...running.map((name) => version(name)),
     version('11.0.0', { from: '10.5.0' }),
   );
   const { stdout } = await release(far, false);
   expect(stdout.match(/To do: .*/g)).toEqual([
-    'To do: lower minVersionForUpdate of os 11.0.0 to 10.0.0',
+    'To do: lower minVersionForUpdate of os 11.0.0 to 10.4.0',
   ]);
 });
 

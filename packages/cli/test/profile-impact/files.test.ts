@@ -190,7 +190,6 @@ describe('impact with two profiles', () => {
   const newAws = { ...extended, metadata: { name: 'aws' } };
 
   it.each([
-    ['several profiles change', [stored, aws], [extended, newAws], [shop], 'SEVERAL_OBJECTS'],
     ['the old profile is another one', [aws], [extended], [shop], 'PROFILE_UNKNOWN'],
     ['--shoots has no Shoot', [stored], [extended], [aws], 'WRONG_KIND'],
     ['a Shoot has lost its kind', [stored], [extended], [shop, { ...shop, kind: '' }], 'STRUCTURE'],
@@ -207,6 +206,13 @@ describe('impact with two profiles', () => {
       stdout: '',
       stderr: expect.stringContaining(`(${code})`),
     });
+  });
+
+  it('answers for each of several profiles that change', async () => {
+    const words = ['--old', [stored, aws], '--new', [stranding, newAws], '--shoots', [shop]];
+    expect((await withFiles('impact', ...words)).stdout).toMatch(
+      /strands 1 pool[^]*aws: the change/,
+    );
   });
 
   it('takes the name of one of several profiles', async () => {

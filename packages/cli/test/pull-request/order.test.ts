@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { offering, own, shootOn, usesOwn, version } from '../profile-impact/objects.js';
+import { withFiles } from '../shoots.js';
 import { compare, type Files, jsonOf } from './branches.js';
 
 const ten = version('10.1.0');
@@ -55,7 +56,7 @@ describe('a pull request that works', () => {
       ['delete shop', 'apply metal'],
     ],
     [
-      'if a new Shoot does not get the version that goes',
+      'with the profile before a new Shoot',
       { metal: offering(ten), batch: batch('10.1.0') },
       { metal: offering(ten, eleven), batch: batch('10.1.0'), shop: shop('11.0.0') },
       ['apply metal', 'apply shop'],
@@ -65,6 +66,24 @@ describe('a pull request that works', () => {
       { metal: offering(ten, eleven), own: extending('10.1.0'), shop: shop('11.0.0', usesOwn) },
       { metal: offering(eleven), own: own(), shop: shop('11.0.0', usesOwn) },
       ['apply own', 'apply metal'],
+    ],
+    [
+      'with the parent before the profile that gives it a version',
+      { metal: offering(ten), own: own(eleven), shop: shop('11.0.0', usesOwn) },
+      { metal: offering(ten, eleven), own: own(), shop: shop('11.0.0', usesOwn) },
+      ['apply metal', 'apply own'],
+    ],
+    [
+      'with the parent before the profile that takes a version over',
+      { metal: offering(ten, eleven), own: own(), shop: shop('11.0.0', usesOwn) },
+      { metal: offering(eleven), own: own(ten), shop: shop('11.0.0', usesOwn) },
+      ['apply metal', 'apply own'],
+    ],
+    [
+      "once a project's profile is deleted",
+      { metal: offering(ten, eleven), own: extending('10.1.0'), shop: shop('11.0.0', usesOwn) },
+      { metal: offering(eleven), shop: shop('11.0.0') },
+      ['apply shop', 'delete own', 'apply metal'],
     ],
     [
       'through a new profile of the project',
@@ -133,4 +152,57 @@ it("takes the state before from the base's Shoots and the base's profile", async
     code: 1,
     profiles: [{ pools: [{ before: { reach: 'current' }, worse: ['stranded'] }] }],
   });
+});
+
+describe('a profile of a project', () => {
+  const far = version('12.0.0', { from: '11.5.0' });
+  const metal = offering(ten);
+
+  it.each<[string, Files, Files, object]>([
+    [
+      'is not deleted while it is in use',
+      { metal, own: own(), shop: shop('10.1.0', usesOwn) },
+      { metal, shop: shop('10.1.0', usesOwn) },
+      { change: 'removed', allowed: false, errors: [{ rule: 'PROFILE_IN_USE' }] },
+    ],
+    [
+      'strands a pool when it is new',
+      { metal, shop: shop('10.1.0') },
+      { metal, own: own(far), shop: shop('10.1.0', usesOwn) },
+      { change: 'added', allowed: true, pools: [{ worse: ['stranded'] }] },
+    ],
+  ])('%s', async (_, base, head, answer) => {
+    expect(await jsonOf(base, head)).toMatchObject({ code: 1, profiles: [answer] });
+  });
+
+  it('is not taken for new if Shoots use it already', async () => {
+    const base = { metal, shop: shop('10.1.0', usesOwn) };
+    const { code, unchecked } = await jsonOf(base, { ...base, own: own(far) });
+    expect([code, unchecked[0].code]).toEqual([0, 'oldProfile']);
+  });
+
+  it('is checked if a single file adds it', async () => {
+    const files = [
+      '--old',
+      [metal, shop('10.1.0')],
+      '--new',
+      [metal, own(far), shop('10.1.0', usesOwn)],
+    ];
+    expect((await withFiles('impact', ...files)).code).toBe(1);
+  });
+});
+
+it('does not count on the Shoots that -n leaves out being applied', async () => {
+  const base = { metal: offering(ten), shop: shop('10.1.0') };
+  const head = { metal: offering(eleven), shop: shop('11.0.0') };
+  expect((await compare(base, head, '-n', 'garden-other')).code).toBe(1);
+});
+
+it('counts a pool that is stranded from its creation on', async () => {
+  const base = { metal: offering(ten), batch: batch('10.1.0') };
+  const metal = offering(version('9.5.0'), ten, version('11.0.0', { from: '10.1.0' }));
+  const lone = offering(version('9.5.0'), version('10.1.0', { from: '10.0.0' }));
+  const added = { ...base, shop: shop('9.5.0') };
+  expect((await compare(base, { ...added, metal })).code).toBe(0);
+  expect((await compare(base, { ...added, metal: lone })).code).toBe(1);
 });

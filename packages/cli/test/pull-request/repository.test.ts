@@ -1,6 +1,7 @@
 // The pull request always upgrades the Shoot in `shoots/`. The other files are in both branches,
 // unless a case says otherwise.
 import { describe, expect, it } from '@jest/globals';
+import { stringify } from 'yaml';
 import { shoot } from '../shoots.js';
 import { compare, type Files, jsonOf, named } from './branches.js';
 
@@ -62,6 +63,15 @@ describe('a repository', () => {
     ["Flux's namespace for another folder", flux('./app', { targetNamespace: 'app' })],
     ["Flux's variables that no Shoot uses", flux('./', { postBuild: { substitute: { a: 'b' } } })],
     ["Flux's health check of a Shoot", flux('./shoots', { healthChecks: [{ kind: 'Shoot' }] })],
+    [
+      "Flux's namespace for an image",
+      flux('./', { sourceRef: { kind: 'OCIRepository' }, targetNamespace: 'app' }),
+    ],
+    ['a patch for another name', ofShoots(patchFor({ name: 'keys' }))],
+    [
+      'a component without an effect',
+      { ...ofShoots({ components: ['../app'] }), ...ofApp({ kind: 'Component' }) },
+    ],
     ['a plain Application', argo({ path: 'shoots' }, { ignoreDifferences: [{ kind: 'Shoot' }] })],
     ["Argo CD's prefix for another folder", argo({ path: 'app', kustomize: { namePrefix: 'a' } })],
     ['two files for another Shoot', { a: named('dev'), b: named('dev', upgraded) }],
@@ -99,7 +109,7 @@ describe('a repository', () => {
       'includes dev.txt',
       { ...ofShoots({ resources: ['dev.txt'] }), 'shoots/dev.txt': 'kind: Shoot' },
     ],
-    ['one that drops a Shoot', 'no longer includes', ofShoots({}), ofShoots({ resources: [] })],
+    ['one that drops a Shoot', 'no longer applies', ofShoots({}), ofShoots({ resources: [] })],
     ['a chart of Shoots', 'helm template', chart('{{ range .Values.all }}\nkind: Shoot\n')],
     ["Flux's patch for Shoots", 'flux build', flux('./elsewhere', patchFor({ kind: 'Shoot' }))],
     ["Flux's patch by label", 'flux build', flux('./shoots', patchFor({ labelSelector: 'a' }))],
@@ -128,6 +138,35 @@ describe('a repository', () => {
         template: { spec: { sources: [{ path: '{{path}}', kustomize: { namePrefix: 'a' } }] } },
       }),
     ],
+    [
+      "Flux's namespace for an artifact of this repository",
+      'with targetNamespace',
+      flux('./shoots', { sourceRef: { kind: 'ExternalArtifact' }, targetNamespace: 'b' }),
+    ],
+    ["Flux's patch by name", 'with patches', flux('./elsewhere', patchFor({ name: 'shop' }))],
+    [
+      "Flux's path that leaves the Shoot",
+      'no longer applies',
+      flux('./shoots', {}),
+      flux('./app', {}),
+    ],
+    [
+      "Argo CD's file of overrides",
+      'with namePrefix',
+      { 'shoots/.argocd-source.yaml': { kustomize: { namePrefix: 'a' } } },
+    ],
+    [
+      'a component with an effect',
+      'with components',
+      { ...ofShoots({ components: ['../app'] }), ...ofApp({ kind: 'Component', namePrefix: 'a' }) },
+    ],
+    ['a broken kustomization of Shoots', 'NOT_YAML', { 'shoots/kustomization': 'resources: [' }],
+    [
+      'a Shoot in a ConfigMap that changes',
+      'NOT_RENDERED',
+      { map: { ...settings, data: { shoot: stringify(shoot()) } } },
+      { map: { ...settings, data: { shoot: stringify(upgraded) } } },
+    ],
     ['two files for the Shoot', 'SEVERAL_OBJECTS', { copy: shoot() }],
     ['two files that the change makes equal', 'SEVERAL_OBJECTS', { copy: upgraded }],
   ])('fails with %s', async (_, said, others, ...inHead) => {
@@ -144,6 +183,22 @@ describe('a repository', () => {
     expect((await jsonOf(files, files)).unchecked).toContainEqual(
       expect.objectContaining({ code }),
     );
+  });
+
+  it('has a comment and JSON even if it must be rendered', async () => {
+    const files = { 'shoots/shop': shoot(), ...ofShoots({ namespace: 'b' }) };
+    expect((await compare(files, files, '-o', 'markdown')).stdout).toMatch(
+      /^### This change fails/,
+    );
+    expect(await jsonOf(files, files)).toMatchObject({
+      allowed: false,
+      shoots: [{ error: { code: 'NOT_RENDERED' } }],
+    });
+  });
+
+  it('may lose one of two files for a Shoot, but does not say "No effect"', async () => {
+    const { code, shoots } = await jsonOf({ a: shoot(), b: upgraded }, { a: shoot() });
+    expect([code, shoots[0].assumed]).toEqual([0, expect.any(String)]);
   });
 
   it.each([[[]], [['-R']]])('is read with all its subfolders, given %j', async (flags) => {

@@ -94,6 +94,12 @@ describe('--shoots', () => {
     });
   });
 
+  it("does not take another project's Shoot for a new one without a namespace", async () => {
+    const head = { shop: named('shop', shoot(), null) };
+    const json = await jsonOf({}, head, '--shoots', [storedAs(onEleven)]);
+    expect(json.shoots).toMatchObject([{ pools: [{ fate: 'added' }] }]);
+  });
+
   it('warns of a Shoot that it lacks', async () => {
     const json = await jsonOf({ shop: shoot() }, { shop: larger }, '--shoots', [named('dev')]);
     expect(json.warnings).toEqual([expect.stringContaining('no single Shoot garden-dev/shop')]);
@@ -116,9 +122,7 @@ describe('a pull request that repairs the base', () => {
     expect(await jsonOf({ shop: broken }, { shop: shoot() })).toMatchObject({
       code: 0,
       removed: [],
-      shoots: [
-        { assumed: expect.stringContaining('cannot be read'), pools: [{ fate: 'undecided' }] },
-      ],
+      shoots: [{ assumed: expect.stringContaining('do not show'), pools: [{ fate: 'undecided' }] }],
     });
   });
 

@@ -29,11 +29,14 @@ import {
 import type { CloudProfileChange, CloudProfileImpact } from './impact-types.js';
 import {
   assessShoot,
+  findRefusals,
   leaveUnanswered,
   namesOf,
   type ImpactContext,
   type ShootImpact,
 } from './shoot-impact.js';
+
+type ImpactOptions = Pick<JudgeShootOptions, 'now' | 'strict' | 'vocabulary' | 'unknownFields'>;
 
 /** The answer for the Shoot at one position in `shoots`. */
 interface Answer extends ShootImpact {
@@ -59,6 +62,20 @@ export function cloudProfileImpact(
 ): CloudProfileImpact {
   requireValidChange(change);
   requireValidOptions(options);
+  return assessChange(change, options, assessShoot);
+}
+
+/** Returns the `errors` of `cloudProfileImpact`, and saves the time of the forecasts. */
+export const profileChangeErrors = (
+  change: CloudProfileChange,
+  options: ImpactOptions,
+): readonly FieldError[] => assessChange(change, options, findRefusals).errors;
+
+function assessChange(
+  change: CloudProfileChange,
+  options: ImpactOptions,
+  assessOne: typeof assessShoot,
+): CloudProfileImpact {
   const time = requireTime(options.now, 'options.now');
   const unchecked = listUnchecked(change);
   const whyUnusable = checkReadable(change);
@@ -69,7 +86,7 @@ export function cloudProfileImpact(
 
   const profiles = new AffectedProfiles(change, time);
   const withdrawal = findWithdrawal({ parent: undefined, ...change }, time);
-  const answers = assessShoots(change, profiles, { withdrawal, now: options.now });
+  const answers = assessShoots(change, profiles, { withdrawal, now: options.now }, assessOne);
   const errors = [
     ...validateChange(change, options),
     ...checkChildren(profiles, withdrawal),
@@ -115,6 +132,7 @@ function assessShoots(
   { shoots, oldShoots }: CloudProfileChange,
   profiles: AffectedProfiles,
   context: ImpactContext,
+  assessOne: typeof assessShoot,
 ): readonly Answer[] {
   const oldByName = indexByName(oldShoots);
   const answers: Answer[] = [];
@@ -126,7 +144,7 @@ function assessShoots(
     const wasDirect = old !== undefined && profiles.findConcern(old).kind === 'direct';
     const { before: forecaster } = wasDirect ? profiles.readChangedProfile() : forecasters;
     const earlier = old === undefined ? undefined : { shoot: old, forecaster };
-    const impact = assessShoot(shoot, earlier, forecasters, context);
+    const impact = assessOne(shoot, earlier, forecasters, context);
     answers.push({ index, names: namesOf(shoot), ...impact });
   }
 

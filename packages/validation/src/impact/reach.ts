@@ -79,14 +79,18 @@ export class ReachFinder {
       return describePath(path.steps, newest, pools.judge(current, path.steps[0]!));
     }
     const reasons = path.reasons.map(withoutStep);
-    return { reach: 'stranded', newest, steps: [], reasons, ...this.findObstacles(pool, newest) };
+    const reached = route.kind === 'gap' ? route.from : current.image.version;
+    const obstacles = this.findObstacles(pool, reached, newest);
+    return { reach: 'stranded', newest, steps: [], reasons, ...obstacles };
   }
 
-  private findObstacles(pool: Pool, newest: string): Pick<Reach, 'obstacles'> {
-    const { name = '', version = '' } = pool.image ?? {};
-    const offer = this.profile.catalog.find(name, newest);
-    if (offer === undefined || !isHigherVersion(newest, version)) return {};
-    return { obstacles: findMisfits(offer, pool, this.profile.machineTypes) };
+  /** @param reached the highest version that the pool can get to */
+  private findObstacles(pool: Pool, reached: string, newest: string): Pick<Reach, 'obstacles'> {
+    const { image } = pool;
+    const offer = image && this.profile.catalog.find(image.name, newest);
+    if (!image || !offer || !isHigherVersion(newest, reached)) return {};
+    const asFarAsItGets = { ...pool, image: { ...image, version: reached } };
+    return { obstacles: findMisfits(offer, asFarAsItGets, this.profile.machineTypes) };
   }
 
   /**

@@ -16,7 +16,7 @@ import type { JudgeShootOptions } from '../verdict/request.js';
 import { isValidAsItIs } from '../verdict/stored-update.js';
 import type { Forecasters } from './affected-profiles.js';
 import type { ControlPlaneOutlook, PoolOutlook } from './impact-types.js';
-import { compareFutures, type Forecaster } from './outlook.js';
+import { compareFutures, type Forecaster, type Future } from './outlook.js';
 
 export interface ShootImpact {
   /** Why Gardener refuses the change because of this Shoot. */
@@ -57,17 +57,21 @@ export function assessShoot(
 
   const { view } = stored;
   const after = forecasters.after.forecast(view, stored);
-  const unchanged = { stored, future: forecasters.before.forecast(view, stored) };
-  const before = (earlier && forecastEarlierShoot(earlier, context)) ?? unchanged;
+  const earlierForecast = earlier && forecastEarlierShoot(earlier, context);
+  const forecastAsItIs = () => ({ stored, future: forecasters.before.forecast(view, stored) });
+  const before = earlierForecast ?? forecastAsItIs();
   const names = namesOf(given);
 
   const pools = view.pools.map((pool): PoolOutlook => {
     // A pool that the change adds is compared with itself by the old profile.
-    const { stored: old, future } = before.stored.view.poolsByName.has(pool.name)
-      ? before
-      : unchanged;
+    const isAdded = !before.stored.view.poolsByName.has(pool.name);
+    const { stored: old, future } = isAdded ? forecastAsItIs() : before;
     const oldPool = old === stored ? pool : old.view.poolsByName.get(pool.name)!;
-    const oldFuture = future.pools[oldPool.index]!;
+    // Unless its image comes with the change too, for then it had no future.
+    const mayBeAdded = isAdded || (earlierForecast === undefined && !isFromServer(view));
+    const isNew = mayBeAdded && hasNewImage(pool, forecasters);
+    const oldFuture = isNew ? noFuture : future.pools[oldPool.index]!;
+
     const newFuture = after.pools[pool.index]!;
     const isAssumed = hasAssumedVersion(old, oldPool) || hasAssumedVersion(stored, pool);
     return {
@@ -96,6 +100,16 @@ export function assessShoot(
   };
   return { refusals, errors: [], pools, controlPlane };
 }
+
+/** Does only the part of `assessShoot` that decides whether Gardener accepts the change. */
+export const findRefusals: typeof assessShoot = (given, _earlier, { before }, context) => {
+  const none = { refusals: [], errors: [], pools: [] };
+  if (context.withdrawal.isEmpty) return none;
+  const stored = readStoredShoot(given, before, context);
+  if ('errors' in stored) return leaveUnanswered(given, stored.errors, context);
+  const inUse = { ...context, shoot: stored.view, names: namesOf(given) };
+  return { ...none, refusals: runRules(shootInUseRules, inUse) };
+};
 
 /** Returns undefined if that form is malformed, because the garden cannot have stored it. */
 function forecastEarlierShoot({ shoot, forecaster }: EarlierShoot, context: ImpactContext) {
@@ -133,6 +147,14 @@ function findMistakes(given: Shoot, stored: ShootView): readonly FieldError[] {
     ),
     ...runRules([versionsKnown], stored),
   ];
+}
+
+const noFuture: Future = { outlook: { forced: [] }, kubernetes: [], image: [] };
+
+function hasNewImage({ image }: Pool, { before, after }: Forecasters): boolean {
+  const isIn = ({ profile }: Forecaster): boolean =>
+    image !== undefined && profile.catalog.find(image.name, image.version) !== undefined;
+  return isIn(after) && !isIn(before);
 }
 
 function hasAssumedVersion({ given }: StoredShoot, pool: Pool): boolean {

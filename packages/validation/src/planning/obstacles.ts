@@ -125,7 +125,7 @@ export function explainDeadEnd<Offer extends Candidate['offer']>(
 
   const byStrategy = choose(others, strategy) ?? choose(released, strategy);
   const successor = byStrategy ?? (strategy === 'patch' ? choose(others, 'minor') : undefined);
-  if (successor === undefined) return [lackOfSuccessor(deadEnd)];
+  if (successor === undefined) return [lackOfSuccessor(deadEnd, current !== undefined)];
 
   const subject = `${name} ${successor.version}`;
   const obstacles = [...misfitsOf(successor.offer)];
@@ -141,22 +141,22 @@ export function explainDeadEnd<Offer extends Candidate['offer']>(
   return obstacles;
 }
 
-function lackOfSuccessor({
-  name,
-  version,
-  strategy,
-}: Pick<DeadEnd<never>, 'name' | 'version' | 'strategy'>): Obstacle {
+function lackOfSuccessor(
+  { name, version, strategy }: Pick<DeadEnd<never>, 'name' | 'version' | 'strategy'>,
+  isListed: boolean,
+): Obstacle {
   const subject = `${name} ${version}`;
   const successors: Readonly<Record<string, string>> = {
     kubernetes: `a newer patch or a 1.${parseKubernetesMinor(version) + 1}`,
     patch: 'a newer version of the same major',
   };
   const wanted = own(successors, strategy) ?? 'a newer version';
+  const alternative = isListed ? `do not let ${version} expire` : `list ${version}`;
   return {
     code: 'noSuccessor',
     subject,
     detail: `the profile has no successor of ${subject}`,
-    help: `offer ${wanted} that has not expired by then, or do not let ${version} expire`,
+    help: `offer ${wanted} that has not expired by then, or ${alternative}`,
   };
 }
 
