@@ -1,30 +1,21 @@
-import { until } from '@gardener-inplace-tests/cluster/until';
-import {
-  type CloudProfile,
-  type NamespacedCloudProfile,
-  resources,
-  type Shoot,
-  type ShootWorker,
-} from '@gardener-inplace/api';
+import { type CloudProfile, resources, type Shoot, type ShootWorker } from '@gardener-inplace/api';
 import type { PoolOutlook } from '@gardener-inplace/validation';
 import type { Garden } from '../cluster/garden.js';
 import { imageName, projectNamespace } from '../cluster/project.js';
-import {
-  createShoot,
-  inPlaceImage,
-  pending,
-  poolOf,
-  profileOf,
-  shootOf,
-} from '../predictions/objects.js';
+import { createShoot, inPlaceImage, pending, profileOf, shootOf } from '../predictions/objects.js';
 import {
   apply,
+  auto,
   createNamespacedProfile,
   expired,
   extended,
+  manual,
   namespaced,
   namespacedProfileOf,
+  rolled,
   settle,
+  untilMerged,
+  withAutoUpdate,
 } from './objects.js';
 
 /** A release that lets versions expire, and raises their `minVersionForUpdate`. */
@@ -84,9 +75,6 @@ export interface Fate {
   readonly maintenances: readonly string[];
 }
 
-const auto = (image: string) => poolOf('auto', 'AutoInPlaceUpdate', image);
-const manual = (image: string) => poolOf('manual', 'ManualInPlaceUpdate', image);
-
 export const fates: readonly Fate[] = [
   { name: 'current', pools: [auto('13.0.0')], reach: ['current'], maintenances: ['1.35.4 13.0.0'] },
   { name: 'direct', pools: [auto('12.1.0')], reach: ['direct'], maintenances: ['1.35.4 12.1.0'] },
@@ -118,7 +106,7 @@ export const fates: readonly Fate[] = [
   },
   {
     name: 'rolled',
-    pools: [poolOf('rolled', 'AutoRollingUpdate', '9.0.0')],
+    pools: [rolled('9.0.0')],
     reach: [undefined],
     maintenances: ['1.35.4 10.0.0', '1.35.4 11.0.0', '1.35.4 12.1.0'],
   },
@@ -151,9 +139,7 @@ export const twinOf = ({ name }: Fate): string => `${name}-twin`;
 function manifestOf(name: string, fate: Fate): Shoot {
   const profile = fate.isPatient ? 'patient' : 'aging';
   const shoot = shootOf(name, profile, fate.kubernetes ?? '1.35.4', fate.pools);
-  const autoUpdate = { kubernetesVersion: false, machineImageVersion: false };
-  const maintenance = { ...shoot.spec.maintenance, autoUpdate };
-  const manifest = { ...shoot, spec: { ...shoot.spec, maintenance } };
+  const manifest = withAutoUpdate(shoot, []);
   return fate.isPatient ? namespaced(manifest) : manifest;
 }
 
@@ -170,13 +156,7 @@ export async function prepareRelease(garden: Garden): Promise<void> {
 
 export async function applyRelease(garden: Garden): Promise<void> {
   await apply(garden, release);
-  await until('the merge of the release into the NamespacedCloudProfile', async () => {
-    const { status } = await garden.client.get<NamespacedCloudProfile>(
-      resources.namespacedCloudProfiles,
-      { namespace: projectNamespace, name: 'patient' },
-    );
-    return status?.cloudProfileSpec?.machineImages?.[0]?.versions?.length === images.length;
-  });
+  await untilMerged(garden, 'patient', release);
   await settle(garden, 'settle-4');
 }
 

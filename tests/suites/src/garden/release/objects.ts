@@ -5,6 +5,7 @@ import {
   type NamespacedCloudProfile,
   resources,
   type Shoot,
+  type ShootWorker,
 } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { type CloudProfileImpact, cloudProfileImpact } from '@gardener-inplace/validation';
@@ -37,6 +38,27 @@ export const namespaced = (shoot: Shoot): Shoot => ({
     cloudProfile: { kind: 'NamespacedCloudProfile', name: shoot.spec.cloudProfile?.name ?? '' },
   },
 });
+
+/** Drops the fields that a Shoot without pools must not have. */
+export function workerless(shoot: Shoot): Shoot {
+  const { credentialsBindingName: _, networking: __, ...spec } = shoot.spec;
+  return { ...shoot, spec };
+}
+
+/** Turns on automatic updates for the listed kinds of versions, and turns off the others. */
+export function withAutoUpdate(shoot: Shoot, kinds: readonly ('kubernetes' | 'image')[]): Shoot {
+  const autoUpdate = {
+    kubernetesVersion: kinds.includes('kubernetes'),
+    machineImageVersion: kinds.includes('image'),
+  };
+  const maintenance = { ...shoot.spec.maintenance, autoUpdate };
+  return { ...shoot, spec: { ...shoot.spec, maintenance } };
+}
+
+export const auto = (image: string): ShootWorker => poolOf('auto', 'AutoInPlaceUpdate', image);
+export const manual = (image: string): ShootWorker =>
+  poolOf('manual', 'ManualInPlaceUpdate', image);
+export const rolled = (image: string): ShootWorker => poolOf('rolled', 'AutoRollingUpdate', image);
 
 /** The server's message if it refuses a write, and undefined if it accepts the write. */
 export const refusalOf = (write: Promise<unknown>): Promise<string | undefined> =>
@@ -99,6 +121,23 @@ export async function createNamespacedProfile(
   });
 }
 
+/** Resolves when a NamespacedCloudProfile has as many image versions as its changed parent. */
+export async function untilMerged(
+  { client }: Garden,
+  name: string,
+  parent: CloudProfile,
+): Promise<void> {
+  const countIn = (spec: CloudProfileSpec | undefined) =>
+    spec?.machineImages?.[0]?.versions?.length;
+  await until(`the merge of the release into ${name}`, async () => {
+    const { status } = await client.get<NamespacedCloudProfile>(resources.namespacedCloudProfiles, {
+      namespace: projectNamespace,
+      name,
+    });
+    return countIn(status?.cloudProfileSpec) === countIn(parent.spec);
+  });
+}
+
 /**
  * Resolves when the admission plugins and gardener-controller-manager have seen all earlier writes
  * of profiles and Shoots. Their caches follow each kind in order, so it creates one object of each
@@ -112,7 +151,7 @@ export async function settle(garden: Garden, name: string): Promise<void> {
     });
   await createProfile(garden, offering('1.35.0', '1.35.4'));
   await createNamespacedProfile(garden, namespacedProfileOf(name, name, {}));
-  const shoot = shootOf(name, name, '1.35.0', [poolOf('auto', 'AutoInPlaceUpdate', '1.0.0')]);
+  const shoot = shootOf(name, name, '1.35.0', [auto('1.0.0')]);
   await apply(garden, namespaced(shoot));
   await until(`the refusal to remove the version of ${name}`, async () => {
     const refusal = await refusalOfChange(garden, offering('1.35.4'));

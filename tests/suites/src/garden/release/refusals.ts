@@ -33,6 +33,7 @@ import {
   type Profile,
   refusalOfChange,
   settle,
+  workerless,
 } from './objects.js';
 
 const imageOf = (name: string): MachineImage => ({
@@ -92,12 +93,6 @@ const auto = (image: string, size = 2) => ({
   maximum: size,
 });
 
-function workerless(name: string, version: string): Shoot {
-  const shoot = shootOf(name, 'metal', version, []);
-  const { credentialsBindingName: _, networking: __, ...spec } = shoot.spec;
-  return { ...shoot, spec };
-}
-
 const shoots: readonly Shoot[] = [
   shootOf('shop', 'metal', '1.34.3', [auto('10.1.0')]),
   shootOf('batch', 'metal', '1.34.3', [
@@ -105,7 +100,7 @@ const shoots: readonly Shoot[] = [
     poolOf('rolled', 'AutoRollingUpdate', '10.1.0'),
   ]),
   shootOf('pinned', 'metal', '1.36.2', [{ ...auto('11.0.0'), kubernetes: { version: '1.34.0' } }]),
-  workerless('bare', '1.34.3'),
+  workerless(shootOf('bare', 'metal', '1.34.3', [])),
   shootOf('leaving', 'metal', '1.33.5', [auto('10.0.3', 10)]),
   namespaced(shootOf('heir', 'team', '1.34.3', [auto('10.1.0', 6)])),
   namespaced(shootOf('late', 'team', '1.33.1', [auto('10.0.0')])),

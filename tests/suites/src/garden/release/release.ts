@@ -1,13 +1,14 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { Check } from '../../checks/check.js';
-import { unless } from '../../checks/eventually.js';
 import type { SceneContext } from '../../interop/scenes/stage.js';
 import { startGarden } from '../cluster/garden.js';
+import { automaticChecks } from './automatic.js';
 import { applyRelease, fates, prepareRelease, release } from './expiry.js';
 import { forcedCheck } from './forced.js';
-import { askPlugin, impactOf } from './objects.js';
 import { reachCheck } from './reach.js';
 import { refusalChecks } from './refusals.js';
+import { remedyChecks } from './remedies.js';
+import { retirementChecks } from './retirement.js';
+import { assessRelease } from './updates.js';
 
 /** As for the predictions, the garden has neither a seed nor our webhook. */
 export async function* releaseProfiles(context: SceneContext): AsyncIterable<Check> {
@@ -15,22 +16,14 @@ export async function* releaseProfiles(context: SceneContext): AsyncIterable<Che
   yield* refusalChecks(garden);
 
   await prepareRelease(garden);
-  const { allowed, errors, pools } = await impactOf(garden, release);
-  const { code, answer } = await askPlugin(garden, release);
+  const { impact, problems } = await assessRelease(garden, release, 1);
+  const { pools } = impact;
   await applyRelease(garden);
-  yield {
-    title: 'let versions expire',
-    figures: `allowed, ${pools.length} pools`,
-    problems: [
-      ...unless(allowed, `cloudProfileImpact has the errors ${JSON.stringify(errors)}`),
-      ...unless(answer.allowed, `impact -f has the errors ${JSON.stringify(answer.errors)}`),
-      ...unless(code === 1, `impact -f ends with ${code}, although pools are stranded`),
-      ...unless(
-        isDeepStrictEqual(answer.pools, JSON.parse(JSON.stringify(pools))),
-        'impact -f has other pools than cloudProfileImpact',
-      ),
-    ],
-  };
+  yield { title: 'let versions expire', figures: `allowed, ${pools.length} pools`, problems };
   for (const fate of fates) yield await reachCheck(garden, fate, pools);
   for (const fate of fates) yield await forcedCheck(garden, fate, pools);
+  yield* remedyChecks(garden, pools);
+
+  yield* automaticChecks(garden);
+  yield* retirementChecks(garden);
 }
