@@ -49,7 +49,11 @@ class Rehearsal {
 
   run(): Order {
     const { profiles } = this.changes;
-    const refusalsAtStart = this.listRefusalsFor([...this.stored.values()]);
+    // A child may also be refused only once its parent has changed.
+    const refusalsAtStart = [
+      ...this.listRefusalsFor([...this.stored.values()]),
+      ...profiles.filter(isChild).flatMap((pair) => this.tryProfile(pair, new Set([pair]))),
+    ];
     const isInTheWay = isNamedBy(refusalsAtStart);
     const final = profilesWhile(this.call, this.changes, new Set());
     const cannotGoLast = (pair: Pair): boolean =>
@@ -67,8 +71,7 @@ class Rehearsal {
     const matters =
       sequence.length > profiles.length ||
       refusalsAtStart.length > 0 ||
-      sequence.findLastIndex(isChild) > firstParent ||
-      profiles.some((pair) => isChild(pair) && this.tryProfile(pair, new Set([pair])).length > 0);
+      sequence.findLastIndex(isChild) > firstParent;
     const filled = steps.filter((step) => step.length > 0);
     const isNeeded = stuck.size === 0 && filled.length > 1 && matters;
     return { steps: isNeeded ? filled : [], waitingFor: this.waitingFor, stuck };
@@ -106,12 +109,11 @@ class Rehearsal {
     const isInTheWay = isNamedBy(parents.flatMap((pair) => this.tryProfile(pair, rest, [])));
     const free = children.filter((pair) => pair.isRemoved || !isInTheWay(pair.object.value));
 
-    const applied = free.length > 0 ? free : parents.filter(isAccepted);
+    const unhindered = free.length > 0 ? free : parents.filter(isAccepted);
+    // If nothing else moves, such a child goes all the same, and its parent gets the blame.
+    const applied = unhindered.length > 0 ? unhindered : children;
     this.waitingProfiles = new Set(waiting.filter((pair) => !applied.includes(pair)));
-    // A child that its parent cannot do with is left to the parent's answer.
-    if (applied.length > 0 || children.length === 0) return applied;
-    this.waitingProfiles = rest;
-    return children;
+    return applied;
   }
 
   /** Returns the Shoot as it would be stored, or undefined unless it is surely accepted. */

@@ -166,4 +166,4 @@ function wrapsShoot(object: unknown): boolean {
 
 /** A ConfigMap may hold manifests as text, for a controller that applies them. */
 const isManifestOfShoot = (text: string): boolean =>
-  text.includes('core.gardener.cloud/') && /^ *spec:/m.test(text) && mayHoldShoot(text);
+  text.includes('core.gardener.cloud/') && /\bspec"?:/.test(text) && mayHoldShoot(text);

@@ -80,6 +80,16 @@ describe('a pull request that works', () => {
       ['apply metal', 'apply own'],
     ],
     [
+      'with the Shoot before the profile that extends its version',
+      { metal: offering(ten, eleven), own: extending('10.1.0'), shop: shop('10.1.0', usesOwn) },
+      {
+        metal: offering(version('10.1.0', { expires: '2020-01-01T00:00:00Z' }), eleven),
+        own: own(),
+        shop: shop('11.0.0', usesOwn),
+      },
+      ['apply shop', 'apply own', 'apply metal'],
+    ],
+    [
       "once a project's profile is deleted",
       { metal: offering(ten, eleven), own: extending('10.1.0'), shop: shop('11.0.0', usesOwn) },
       { metal: offering(eleven), shop: shop('11.0.0') },

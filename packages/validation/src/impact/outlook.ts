@@ -142,9 +142,14 @@ const stepCountOf = ({ steps = [] }: Outlook): number => steps.length;
 const isSameUpdate = (a: ForcedUpdate, b: ForcedUpdate): boolean =>
   a.window.begin === b.window.begin && a.to === b.to && a.fails === b.fails;
 
-/** A failed attempt counts only if maintenance gets no further. */
+/**
+ * A failed attempt counts only if maintenance gets no further. Without its machine type, a pool
+ * gets no attempt at all.
+ */
 function listForcedTimes(updates: readonly ForcedUpdate[]): readonly number[] {
-  const attempts = updates.filter(isForced);
+  const attempts = updates.filter(
+    (update) => isForced(update) && !update.obstacles?.some(({ code }) => code === 'machineType'),
+  );
   const last = attempts.at(-1);
   return attempts.filter((update) => !update.fails || update === last).map(beginOf);
 }

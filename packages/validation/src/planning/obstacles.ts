@@ -164,6 +164,6 @@ function lackOfSuccessor(
 export const lackOfMachineType = ({ machineType }: Pool): Obstacle => ({
   code: 'machineType',
   subject: machineType,
-  detail: `the profile lacks the machine type ${machineType}, so maintenance updates no image of a pool with that type, or of the pools listed after it`,
+  detail: `the profile lacks the machine type ${machineType}, so maintenance silently updates no image of a pool with that type, or of the pools listed after it`,
   help: `keep ${machineType} in the profile with usable: false, until no pool has it`,
 });

@@ -101,7 +101,7 @@ describe('a retired machine type', () => {
     expect(pools.map(({ forced: [first] }) => first?.to ?? first?.obstacles?.[0]?.subject)).toEqual(
       ['2.0.0', 'old', 'old'],
     );
-    expect(pools.map(({ worse }) => worse.includes('fails'))).toEqual([false, true, true]);
+    expect(pools.map(({ worse }) => worse)).toEqual([[], ['fails'], ['fails']]);
   });
 
   it('does not count against a later release', () => {

@@ -131,7 +131,10 @@ export async function assessRelease(
     ...unless(answer.allowed, `impact -f has the errors ${JSON.stringify(answer.errors)}`),
     ...unless(code === exitCode, `impact -f ends with ${code}, not with ${exitCode}`),
     ...unless(
-      isDeepStrictEqual(answer.pools, JSON.parse(JSON.stringify(impact.pools))),
+      isDeepStrictEqual(
+        [answer.pools, answer.controlPlanes],
+        JSON.parse(JSON.stringify([impact.pools, impact.controlPlanes])),
+      ),
       'impact -f has other pools than cloudProfileImpact',
     ),
   ];
