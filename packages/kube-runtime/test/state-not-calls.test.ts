@@ -45,6 +45,7 @@ const leavesNoState: Readonly<Record<string, string>> = {
   'packages/kube-runtime/test/informer/handlers.test.ts': 'what is written to standard error',
   'packages/node-update/test/pools/reports.test.ts': 'the random part of a pause',
   'packages/test-cluster/test/cluster.slow.test.ts': 'a warning of the process',
+  'packages/validation/test/path/growth.test.ts': 'how much work a search takes',
   'tests/bench/test/measure.test.ts': 'the clock and the processor time of the process',
 };
 

@@ -33,8 +33,9 @@ export async function execute(givenCall: Call): Promise<number> {
   // For folders, the command line alone decides the form, so that a pipeline can rely on it.
   const [name] = call.positionals;
   const isAboutFolder = name === undefined && (await hasFolder(paths));
-  if (isAboutFolder && oldPaths !== undefined)
+  if (isAboutFolder && oldPaths !== undefined) {
     return compareFolders(call, oldPaths, paths, options);
+  }
 
   const head = await readRevision(call, paths, { mayBeEmpty: false });
   const base = oldPaths && (await readRevision(call, oldPaths, { mayBeEmpty: false }));

@@ -111,8 +111,9 @@ function describeScope(answer: ProfileAnswer): readonly string[] {
 }
 
 function describeShoots({ isNew, source, shootsRead, pools }: ProfileAnswer): string {
-  if (isNew && pools.length === 0)
+  if (isNew && pools.length === 0) {
     return 'The garden has no such profile yet, so it was only validated.';
+  }
   if (shootsRead === 0 && source === 'files') {
     return 'No Shoot was checked, because the files have none. Save them with kubectl get shoots,namespacedcloudprofiles -A -o json, and pass that file with --shoots.';
   }

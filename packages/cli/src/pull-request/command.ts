@@ -88,8 +88,8 @@ async function buildReport(
 }
 
 /**
- * The files of `--shoots` may lie inside a branch. They are an export if the garden has stored their
- * objects, and otherwise just the manifests of that branch.
+ * The files of `--shoots` may lie inside a branch. They are an export if the garden has stored
+ * their objects, and otherwise just the manifests of that branch.
  */
 function separateExport({ base, head }: PullRequest, fromFlag: readonly FileObject[]) {
   const pathsIn = (object: FileObject): readonly string[] =>

@@ -98,7 +98,7 @@ function createStates(call: Call, changes: Changes, { waitingFor }: Order) {
   return { before, after, atTurnOf };
 }
 
-/** A profile that is new to the files, but which Shoots use today, must be in the garden already. */
+/** A profile that is new to the files must be in the garden already if Shoots use it today. */
 function listAdopted({ profiles, shoots, otherShoots, fromFlag }: Changes): readonly Pair[] {
   const running = [...shoots.flatMap((pair) => currentOf(pair) ?? []), ...otherShoots];
   const values = running.map(({ value }) => value);

@@ -52,7 +52,8 @@ export function pairObjects(call: Call, sides: Sides): readonly Pair[] {
     const candidates = findCandidates(call, { byIdentity, byName }, copies[0]);
     for (const candidate of candidates) paired.add(candidate);
     const pair = pairCopies(call, sides, copies, candidates);
-    pairs.push({ ...pair, stored: findStored(pair.object, { isNew: pair.old === undefined }) });
+    const isNew = pair.old === undefined && !pair.isRepaired;
+    pairs.push({ ...pair, stored: findStored(pair.object, { isNew }) });
   }
 
   const isExport = head.objects.length > 0 && !head.objects.some(isStored);

@@ -1,5 +1,5 @@
-// Says why Gardener would refuse to add, change or delete a profile, while some of the other changes
-// of a pull request are applied and some are not.
+// Says why Gardener would refuse to add, change or delete a profile, while some of the other
+// changes of a pull request are applied and some are not.
 import type { FieldError, JudgeShootOptions } from '@gardener-inplace/validation';
 import { profileChangeErrors, profileNamedBy } from '@gardener-inplace/validation/internal';
 import type { Call } from '../command-line/command.js';

@@ -35,7 +35,7 @@ interface ProfileContext {
   readonly shoots: readonly FileObject[];
   /** The earlier form of the Shoots that change. */
   readonly oldShoots: readonly unknown[];
-  /** Whether the change edits or deletes a Shoot, which shows that the files are meant to have them. */
+  /** Whether the change edits or deletes a Shoot, so that the files are meant to have them. */
   readonly hadShoots: boolean;
   /** The profiles that no order lets through, with their errors. */
   readonly stuck: ReadonlyMap<Pair, readonly FieldError[]>;

@@ -77,14 +77,14 @@ export function impactBlocks(change: ShootChange, isWide: boolean): readonly Blo
 }
 
 /** Returns the title of a comment. */
-export function formatVerdict({
-  allowed,
-  unresolved = [],
-  assumed,
-}: Pick<ShootChange, 'allowed' | 'unresolved'> & { readonly assumed?: unknown }): string {
-  if (!allowed) return 'This change fails the check';
-  if (unresolved.length > 0) return 'This change was checked only in part';
-  return assumed ? 'This change is allowed if what runs is as assumed' : 'This change is allowed';
+export function formatVerdict(verdict: {
+  readonly allowed: boolean;
+  readonly isPartial: boolean;
+  readonly isAssumed: boolean;
+}): string {
+  if (!verdict.allowed) return 'This change fails the check';
+  if (verdict.isPartial) return 'This change was checked only in part';
+  return `This change is allowed${verdict.isAssumed ? ' if what runs is as assumed' : ''}`;
 }
 
 /** Formats an error for a section, after its place in a file if that is known. */

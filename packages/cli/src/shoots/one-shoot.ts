@@ -38,10 +38,15 @@ export async function answerForShoot(
     ...impactBlocks(change, isWide),
     ...uncheckedBlocks(unchecked),
   ];
+  const title = formatVerdict({
+    allowed: change.allowed,
+    isPartial: change.unresolved !== undefined,
+    isAssumed: change.assumed !== undefined,
+  });
   print(call, {
     data: { ...change, unchecked },
     blocks: ({ isWide }) => blocks(isWide),
-    comment: () => ({ title: formatVerdict(change), summary: blocks(false) }),
+    comment: () => ({ title, summary: blocks(false) }),
   });
   return change.allowed ? 0 : 1;
 }

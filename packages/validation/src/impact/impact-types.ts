@@ -121,7 +121,7 @@ export interface Outlook {
   readonly steps?: readonly UpdateStep[];
   /** Why the pool is stranded or busy. Otherwise empty. */
   readonly reasons?: readonly Omit<PathReason, 'step'>[];
-  /** What keeps a stranded pool from `newest`, once it is as far as it gets. Absent for other pools. */
+  /** Only for a stranded pool: what keeps it from `newest`, once it is as far as it gets. */
   readonly obstacles?: readonly Obstacle[];
   /**
    * The updates that maintenance will force, in the order of time. An automatic update is listed
