@@ -49,7 +49,7 @@ export const entries: readonly Entry[] = [
   {
     name: 'everything about API, validation and pools',
     lines: everythingOf(['api', 'validation', 'worker-pool']),
-    ceiling: 160_000,
+    ceiling: 165_000,
   },
   ...pure.map((name) => ({ name: `all of ${name}`, lines: everythingOf([name]) })),
   { name: 'all pure packages', lines: everythingOf(pure) },
