@@ -124,7 +124,8 @@ function describeUpdate(
   const failure = { ...common, kind: 'fails' } as const;
   if (to !== undefined) {
     const reasons = blockedBy.map((error) => remark(formatReason(error), error.rule));
-    const advice = [remark('have the owners correct what Gardener refuses')];
+    const wayOut = kind === 'automatic' ? `make ${to} a preview` : `do not let ${from} expire`;
+    const advice = [remark(`correct what Gardener refuses, or ${wayOut}`)];
     return { ...failure, label, outcome: `-> ${to} (fails)`, reasons, advice };
   }
   const lacksType = obstacles.some(({ code }) => code === 'machineType');

@@ -1,7 +1,7 @@
 // Assesses the change of one Shoot for `impact`, from files or by a dry run in the garden.
 import type { Shoot } from '@gardener-inplace/api';
 import { judgeShoot, type JudgeShootOptions } from '@gardener-inplace/validation';
-import { reviewShoot } from '@gardener-inplace/worker-pool';
+import { reviewShoot, type ShootReview } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
 import type { FileObject } from '../files/file-object.js';
 import { requireStructure, requireStructureAndWarn } from '../files/kinds.js';
@@ -37,6 +37,8 @@ export interface ProfileSources {
 }
 
 const creationNote = 'no old Shoot has this name and namespace, so its creation is checked';
+const openVersionNote =
+  'the old manifest does not say which versions run today; pass the stored Shoot to be sure';
 const repairNote =
   'the old files do not show how the Shoot runs, so it is checked as if it were new; pass the stored Shoot to be sure';
 
@@ -61,9 +63,7 @@ export function assessFromFiles(
   };
 
   const isOldUnknown = old === undefined && files.isRepaired === true;
-  const assumed = isOldUnknown
-    ? repairNote
-    : describeAssumedVersions(old, listShootVersions(review.old));
+  const assumed = isOldUnknown ? repairNote : describeGuess(old, review);
   const note = assumed ?? (old === undefined ? creationNote : undefined);
   if (note !== undefined) writeLine(call.stderr, `note: ${note}`);
 
@@ -71,6 +71,15 @@ export function assessFromFiles(
     ? change.pools.map((pool) => ({ ...pool, fate: 'undecided' as const }))
     : change.pools;
   return { change: { ...change, pools, ...(assumed && { assumed }) }, shoot: review.shoot };
+}
+
+/** Without a profile, an open version cannot even be guessed. */
+function describeGuess(old: Shoot | undefined, review: ShootReview): string | undefined {
+  if (old === undefined) return undefined;
+  const versions = listShootVersions(review.old);
+  const isOpen = versions.includes('') || !/^\d+\.\d+\.\d+/.test(versions[0] ?? '');
+  if (isOpen && review.unresolved.length > 0) return openVersionNote;
+  return describeAssumedVersions(old, versions);
 }
 
 /** Returns the Shoot that the garden has, and the one that it is asked to store. */

@@ -29,6 +29,11 @@ describe('a version that the old manifest leaves open', () => {
     );
   });
 
+  it('is not known without a profile either', async () => {
+    const files = ['--old', [open], '--new', [open], '--allow-missing-profile'];
+    expect((await withFiles('impact', ...files)).stdout).toContain('what runs is not known');
+  });
+
   it('comes from the old profile', async () => {
     const base = { metal: offering(version('10.1.0')), shop: open };
     const head = { metal: offering(version('10.1.0'), version('11.0.0')), shop: onEleven };
