@@ -67,12 +67,17 @@ describe('impact', () => {
       shoot({}, { maxUnavailabel: 1 }),
       /^The change is not allowed/,
     ],
-    ['defaults of the server', stored(), shoot(), /No update is rolled out\. +false +true\n$/],
+    [
+      'defaults of the server',
+      stored(),
+      shoot(),
+      /No update is rolled out\. +false +true\n\nNot checked:/,
+    ],
     [
       'a setting that is taken out',
       stored({ cpuManagerPolicy: 'static' }),
       shoot(),
-      /in place\. +true +true\n.*cpuManagerPolicy changes\n$/s,
+      /in place\. +true +true\n.*cpuManagerPolicy changes\n\nNot checked:/s,
     ],
     [
       "the provider's settings",
