@@ -163,11 +163,12 @@ function hasAssumedVersion({ given }: StoredShoot, pool: Pool): boolean {
 }
 
 function describePool(pool: Pool) {
-  const [minimum, maximum] = ['minimum', 'maximum'].map((key) => memberAt(pool.worker, key));
+  const minimum = Number(memberAt(pool.worker, 'minimum') ?? 0);
+  const maximum = Number(memberAt(pool.worker, 'maximum') ?? 0);
   return {
     pool: pool.name,
     updateStrategy: pool.strategy ?? 'AutoRollingUpdate',
-    size: { minimum: Number(minimum ?? 0), maximum: Number(maximum ?? 0) },
+    size: { minimum, maximum },
     ...versionsOf(pool),
   };
 }
