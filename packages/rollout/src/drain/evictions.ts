@@ -52,10 +52,12 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
   if (facts.budgets.length === 0) return { on: () => [], coveredOn: () => new Map() };
 
   const budgetsOf = readOnce(facts, indexBudgets, facts.budgets);
-  const podsToEvictOn = memoized((node: string) =>
-    listPodsToEvict(facts, node).map((pod) => ({ pod, budgets: budgetsOf(pod) })),
+  const coveredPodsOn = memoized((node: string) =>
+    listPodsToEvict(facts, node)
+      .map((pod) => ({ pod, budgets: budgetsOf(pod) }))
+      .filter(({ budgets }) => budgets.length > 0),
   );
-  const coveredOn = memoized((node: string) => groupByBudget(podsToEvictOn(node)));
+  const coveredOn = memoized((node: string) => groupByBudget(coveredPodsOn(node)));
   const deadlockIndex = createDeadlockIndex(
     facts,
     (node, budget) => coveredOn(node).get(budget)?.length ?? 0,
@@ -63,7 +65,7 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
 
   const index: EvictionIndex = { coveredOn, deadlockIndex };
   const on = memoized((node: string) =>
-    podsToEvictOn(node)
+    coveredPodsOn(node)
       .filter(({ pod, budgets }) => needsBudgetConsent(pod, budgets))
       .map((podToEvict) => assessEviction(index, node, podToEvict)),
   );

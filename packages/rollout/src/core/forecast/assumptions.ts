@@ -97,15 +97,17 @@ export function simulatedUpdateEnd(
   return Math.max(since + timePerNode, earliestEnd);
 }
 
+/** All copies share these lists, because a cluster may have 150,000 pods. */
+const healthyStatus: Pod['status'] = {
+  conditions: [{ type: 'Ready', status: 'True' }],
+  containerStatuses: [],
+  initContainerStatuses: [],
+};
+
 /** Returns a ready copy of the pod. A simulation cannot know when a workload will recover. */
 export const healthyPod = (pod: Pod): Pod => ({
   ...pod,
-  status: {
-    ...pod.status,
-    conditions: [{ type: 'Ready', status: 'True' }],
-    containerStatuses: [],
-    initContainerStatuses: [],
-  },
+  status: { ...pod.status, ...healthyStatus },
 });
 
 /** Returns the Node as it is after its update: ready, schedulable and no longer selected. */
