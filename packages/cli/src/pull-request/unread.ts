@@ -5,6 +5,7 @@ import { groupBy } from '@gardener-inplace/api/internal';
 import type { UncheckedPart } from '@gardener-inplace/validation';
 import { grouped, listSome } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
+import type { Inclusion } from '../repository/renderers.js';
 import { identityKey } from '../validation/identity.js';
 import { pathInRevision, pathOf, type Revision } from './revision.js';
 
@@ -48,8 +49,16 @@ function listChangedInclusions(base: Revision, head: Revision): readonly Problem
     const fileStays = oldFiles.has(file) && newFiles.has(file);
     return fileStays && before.has(key) !== after.has(key) && !head.unreadable.has(owner);
   });
-  return grouped(toggled, ([, { where }]) => where).map(([[key, { file, where }]]) => {
-    const verb = after.has(key) ? 'now applies' : 'no longer applies';
+  const isNamedBy = (
+    inclusions: typeof before,
+    { file, owner }: Omit<Inclusion, 'where'>,
+  ): boolean => [...inclusions.values()].some((each) => each.file === file && each.owner === owner);
+
+  return grouped(toggled, ([, { where }]) => where).map(([[key, applied]]) => {
+    const { file, where } = applied;
+    const isOnlyFiltered = isNamedBy(before, applied) && isNamedBy(after, applied);
+    const ifCertain = after.has(key) ? 'now applies' : 'no longer applies';
+    const verb = isOnlyFiltered ? 'may start or stop applying' : ifCertain;
     const help = 'pass the objects of each branch as they are rendered';
     return new Problem('NOT_RENDERED', { where, detail: `this ${verb} ${file}`, help });
   });
@@ -63,7 +72,10 @@ const listInclusions = ({ paths, renderers }: Revision) =>
     renderers.inclusions.map((inclusion) => {
       const file = pathInRevision(paths, inclusion.file);
       const owner = inclusion.owner && pathInRevision(paths, inclusion.owner);
-      return [`${owner} ${file}`, { file, owner, where: inclusion.where }];
+      return [
+        `${owner} ${file} ${inclusion.filter ?? ''}`,
+        { file, owner, where: inclusion.where },
+      ];
     }),
   );
 

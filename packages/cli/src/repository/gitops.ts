@@ -14,6 +14,10 @@ export interface Delivery {
   readonly from: 'root' | 'anyFolder' | 'ownFolder';
   /** What it does to the objects, in the form of a kustomization. */
   readonly fields: Fields;
+  /** Whether it leaves out subfolders, unless the folder has a kustomization. */
+  readonly isFlat?: boolean;
+  /** Its patterns for the names of files, as a text. They are compared, and not evaluated. */
+  readonly filter?: string;
   /** The command that prints the objects as they are applied. */
   readonly command: string;
 }
@@ -69,8 +73,17 @@ function listArgoSources(spec: Fields, from: Delivery['from'] = 'root'): readonl
     // An ApplicationSet fills in the path, which may then be any folder below the fixed part.
     const path = source['path'].replace(/[^/]{0,200}\{\{.*/s, '');
     const fields = { ...fieldsAt(source, 'kustomize'), plugin: source['plugin'] };
-    return [{ path, from, fields, command }, ...(source['helm'] === undefined ? [] : [ofChart])];
+    const directory = fieldsAt(source, 'directory');
+    const isPlain = from === 'root' && path === source['path'] && source['plugin'] === undefined;
+    const isFlat = isPlain && directory['recurse'] !== true;
+    const ofFolder = { path, from, fields, isFlat, filter: describeFilter(directory), command };
+    return [ofFolder, ...(source['helm'] === undefined ? [] : [ofChart])];
   });
+}
+
+function describeFilter(directory: Fields): string {
+  const patterns = ['include', 'exclude'].map((name) => [name, stringAt(directory, name)]);
+  return patterns.filter(([, pattern]) => pattern !== '').join();
 }
 
 const fieldsAt = (object: Fields, name: string): Fields =>

@@ -61,10 +61,12 @@ export interface ReadFiles {
 }
 
 /** A file with Shoots or profiles, and what applies it. */
-interface Inclusion {
+export interface Inclusion {
   readonly file: string;
   /** The path of a kustomization. Empty for all GitOps objects, which may be renamed or moved. */
   readonly owner: string;
+  /** The patterns by which the owner may leave the file out. */
+  readonly filter?: string | undefined;
   readonly where: string;
 }
 
@@ -120,13 +122,14 @@ export class Renderers {
       if (folders.length === 0) this.remoteSources.add(walk.origin);
 
       const files: string[] = [];
-      for (const folder of folders) files.push(...(await this.listFilesWithShoots(folder, walk)));
+      for (const folder of folders) files.push(...(await this.listApplied(delivery, folder, walk)));
       const field = await this.findChangingField(delivery.fields, files, folders[0] ?? '');
       if (field !== undefined) {
         const detail = `this can change a Shoot or a profile with ${field}`;
         throw notApplied(walk.origin, detail, `\`${delivery.command}\``);
       }
-      for (const each of files) this.inclusions.push({ file: each, owner: '', where: walk.origin });
+      const applier = { owner: '', filter: delivery.filter, where: walk.origin };
+      for (const each of files) this.inclusions.push({ file: each, ...applier });
     }
   }
 
@@ -179,6 +182,12 @@ export class Renderers {
       .map((folder) => resolve(join(folder, path)))
       .find((folder) => overlaps(folder) && existsSync(folder));
     return found === undefined ? [] : [found];
+  }
+
+  private async listApplied({ isFlat }: Delivery, folder: string, walk: Walk): Promise<string[]> {
+    const files = await this.listFilesWithShoots(folder, walk);
+    if (!isFlat || (await this.readKustomizationOf(folder))) return files;
+    return files.filter((file) => dirname(file) === folder);
   }
 
   /** A folder with a kustomization has what that lists. Any other has all that is below it. */

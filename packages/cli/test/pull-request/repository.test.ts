@@ -73,6 +73,18 @@ describe('a repository', () => {
       { ...ofShoots({ components: ['../app'] }), ...ofApp({ kind: 'Component' }) },
     ],
     ['a plain Application', argo({ path: 'shoots' }, { ignoreDifferences: [{ kind: 'Shoot' }] })],
+    ["Argo CD's exclusion that stays", argo({ path: 'shoots', directory: { exclude: 'old.*' } })],
+    [
+      "Argo CD's new exclusion for another folder",
+      argo({ path: 'app' }),
+      argo({ path: 'app', directory: { exclude: 'old.*' } }),
+    ],
+    ["Argo CD's new Application above the Shoot", {}, argo({ path: '.' })],
+    [
+      "Argo CD's new recursion below the Shoot",
+      argo({ path: 'shoots' }),
+      argo({ path: 'shoots', directory: { recurse: true } }),
+    ],
     ["Argo CD's prefix for another folder", argo({ path: 'app', kustomize: { namePrefix: 'a' } })],
     ['two files for another Shoot', { a: named('dev'), b: named('dev', upgraded) }],
     ['another Shoot that is refused anyway', { dev: named('dev', shoot({}, { name: 'A' })) }],
@@ -149,6 +161,18 @@ describe('a repository', () => {
       'no longer applies',
       flux('./shoots', {}),
       flux('./app', {}),
+    ],
+    [
+      "Argo CD's new exclusion",
+      'may start or stop applying shoots/shop.yaml',
+      argo({ path: 'shoots' }),
+      argo({ path: 'shoots', directory: { exclude: 'shop.*' } }),
+    ],
+    [
+      "Argo CD's end of recursion",
+      'no longer applies shoots/shop.yaml',
+      argo({ path: '.', directory: { recurse: true } }),
+      argo({ path: '.' }),
     ],
     [
       "Argo CD's file of overrides",
