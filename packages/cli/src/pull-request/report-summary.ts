@@ -4,7 +4,13 @@ import type { ImpactNote } from '@gardener-inplace/worker-pool';
 import { type Block, section } from '../output/block.js';
 import { counted, grouped, listSome, truncateLines } from '../output/summarize.js';
 import { isDrained, shootNameOf } from '../profile-impact/calendar.js';
-import { errorLine, formatVerdict, hasNote, isUntouched } from '../shoots/impact-blocks.js';
+import {
+  errorLine,
+  formatVerdict,
+  hasNote,
+  isUntouched,
+  losesAllMachines,
+} from '../shoots/impact-blocks.js';
 import type { PoolChange, ShootChange } from '../shoots/lost-features.js';
 import { hasPassed, type ProfileReport } from './profile-reports.js';
 import { isAllowed, isRefusedAnyway, type Report } from './report.js';
@@ -53,7 +59,7 @@ export function summaryLines(report: Report, maxNames: number): readonly string[
 
   const refused = whose(({ allowed }) => !allowed);
   const incomplete = whose(({ unresolved }) => unresolved !== undefined);
-  const shrinking = withPool(({ shrinks, fate }) => shrinks !== undefined || fate === 'removed');
+  const shrinking = withPool((pool) => pool.shrinks !== undefined || losesAllMachines(pool));
   const losingFeatures = withPool(({ lostFeatures }) => lostFeatures !== undefined);
   const waiting = whose((change) => change.waitsForWindow === true && !isUntouched(change));
   const guessed = whose(({ assumed }) => assumed !== undefined);

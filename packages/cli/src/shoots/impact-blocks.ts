@@ -11,7 +11,7 @@ const fateDescriptions: Readonly<Record<PoolFate, string>> = {
   rolled: 'The machines are replaced.',
   untouched: 'No update is rolled out.',
   added: 'The pool is created.',
-  removed: 'The pool and its machines are deleted.',
+  removed: 'The pool is deleted.',
   undecided: 'The effect is unknown.',
 };
 
@@ -112,18 +112,26 @@ function isPoolUntouched(pool: PoolChange): boolean {
   return listReasons(pool, describeTrigger).length === 0 && listOtherChanges(pool).length === 0;
 }
 
+/** A removed pool may have no machines, or unmanaged ones that stay. */
+export const losesAllMachines = ({ fate, drains }: PoolChange): boolean =>
+  fate === 'removed' && drains;
+
+const describeFate = (pool: PoolChange): string =>
+  losesAllMachines(pool) ? 'The pool and its machines are deleted.' : fateDescriptions[pool.fate];
+
 function poolTable({ pools, errors, warnings, assumed }: ShootChange): Block {
   // An error that belongs to no pool blocks all of them.
   const poolErrors = pools.flatMap(({ blockedBy }) => blockedBy);
   const hasShootError = errors.length > poolErrors.length;
   const withoutError = warnings === undefined ? 'true' : 'unknown';
 
-  const rows = pools.map(({ pool, fate, drains, blockedBy }) => {
+  const rows = pools.map((change) => {
+    const { pool, fate, drains, blockedBy } = change;
     const isRefused = blockedBy.length > 0 || hasShootError;
     const isGuess = assumed !== undefined && (fate === 'untouched' || fate === 'undecided');
     const effect = isGuess
       ? ['Unknown, because what runs is not known.', 'unknown']
-      : [fateDescriptions[fate], String(drains)];
+      : [describeFate(change), String(drains)];
     return [pool, ...effect, isRefused ? 'false' : withoutError];
   });
   return table(['NAME', 'EFFECT', 'DRAINS', 'ALLOWED'], rows);

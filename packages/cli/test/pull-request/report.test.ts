@@ -115,6 +115,21 @@ describe('the JSON for two folders', () => {
     );
   });
 
+  it.each([
+    ['deletes managed machines', { credentialsBindingName: 'metal' }, true],
+    ['leaves unmanaged machines alone', {}, false],
+  ])('says that a removed pool %s', async (_, binding, deletes) => {
+    const [worker] = shoot().spec.provider.workers;
+    const controlPlane = { ...worker, name: 'main', minimum: 1, maximum: 1, controlPlane: {} };
+    const withPools = (...workers: readonly unknown[]) => ({
+      shop: shoot({ ...binding, provider: { type: 'metal', workers } }),
+    });
+    const { stdout } = await compare(withPools(controlPlane, worker), withPools(controlPlane));
+    const statements = ['its machines are deleted', 'Machines may be deleted in'];
+    expect(stdout).toMatch(/^a +The pool .*deleted/m);
+    expect(statements.map((each) => stdout.includes(each))).toEqual([deletes, deletes]);
+  });
+
   it('has the warnings and notes', async () => {
     const limited = shoot({}, { machineControllerManager: { machineDrainTimeout: '10m' } });
     expect(await jsonOf({ empty: '' }, { shop: limited })).toMatchObject({
