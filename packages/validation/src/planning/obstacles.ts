@@ -1,8 +1,6 @@
 // Explains why a profile has no version for a pool to move to, and what to change in the profile.
 import { own } from '@gardener-inplace/api/internal';
 import {
-  findRuntimes,
-  isOfferedFor,
   isReachableFrom,
   isUsableInPlace,
   runsKubelet,
@@ -14,6 +12,7 @@ import { defaultArchitecture, type MachineTypes } from '../model/machine-types.j
 import type { Pool } from '../model/shoot.js';
 import { parseKubernetesMinor } from '../model/versions.js';
 import { chooseVersion, type Candidate } from './maintenance-choice.js';
+import { fitsArchitecture, fitsRuntimes, fitsType } from './pool-keys.js';
 
 /** Something in a profile that keeps a pool or a control plane from being updated. */
 export interface Obstacle {
@@ -53,18 +52,16 @@ export function findMisfits(
     obstacles.push({ code, subject, detail: `${subject} ${detail}`, help });
   };
 
-  const architecture = pool.architecture ?? defaultArchitecture;
-  if (!isOfferedFor(offer, architecture)) {
+  if (!fitsArchitecture(offer, pool)) {
+    const architecture = pool.architecture ?? defaultArchitecture;
     add('architecture', `is not offered for ${architecture}`, `offer it for ${architecture}`);
-  } else if (machineTypes.find(pool.machineType)?.canRun(offer) === false) {
+  } else if (!fitsType(offer, pool, machineTypes)) {
     add('capabilities', 'has no flavor for the machine type', 'add one to its capabilityFlavors');
   }
 
-  const cri = pool.cri ?? 'containerd';
-  const offered = findRuntimes(offer, cri);
-  const required = runtimeTypesOf(memberAt(pool.worker, 'cri'));
-  if (offered === undefined || required.some((runtime) => !offered.includes(runtime))) {
-    const runtimes = [cri, ...required].join(' with ');
+  if (!fitsRuntimes(offer, pool)) {
+    const required = runtimeTypesOf(memberAt(pool.worker, 'cri'));
+    const runtimes = [pool.cri ?? 'containerd', ...required].join(' with ');
     add('cri', `does not support ${runtimes}`, `add ${runtimes} to its cri`);
   }
 

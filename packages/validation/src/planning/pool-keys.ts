@@ -14,10 +14,16 @@ import { remember } from '../model/remember.js';
 import type { Pool } from '../model/shoot.js';
 
 /** Whether an image version runs on a pool's machines. `machineKeyOf` has all that this reads. */
-export function fitsMachine(offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean {
-  if (!isOfferedFor(offer, pool.architecture ?? defaultArchitecture)) return false;
-  if (machineTypes.find(pool.machineType)?.canRun(offer) === false) return false;
+export const fitsMachine = (offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean =>
+  fitsArchitecture(offer, pool) && fitsType(offer, pool, machineTypes) && fitsRuntimes(offer, pool);
 
+export const fitsArchitecture = (offer: ImageVersion, pool: Pool): boolean =>
+  isOfferedFor(offer, pool.architecture ?? defaultArchitecture);
+
+export const fitsType = (offer: ImageVersion, pool: Pool, machineTypes: MachineTypes): boolean =>
+  machineTypes.find(pool.machineType)?.canRun(offer) !== false;
+
+export function fitsRuntimes(offer: ImageVersion, pool: Pool): boolean {
   const offered = findRuntimes(offer, pool.cri ?? 'containerd');
   const required = runtimeTypesOf(memberAt(pool.worker, 'cri'));
   return offered !== undefined && required.every((runtime) => offered.includes(runtime));
