@@ -128,7 +128,7 @@ export function explainDeadEnd<Offer extends Candidate['offer']>(
   const obstacles = [...misfitsOf(successor.offer)];
   if (successor.classification === 'preview') {
     const detail = `${subject} is a preview`;
-    obstacles.push({ code: 'preview', subject, detail, help: 'classify it as supported' });
+    obstacles.push({ code: 'preview', subject, detail, help: howToRelease(successor, candidates) });
   }
   if (byStrategy === undefined) {
     const detail = `the updateStrategy patch does not lead to ${subject}`;
@@ -136,6 +136,15 @@ export function explainDeadEnd<Offer extends Candidate['offer']>(
     obstacles.push({ code: 'updateStrategy', subject, detail, help });
   }
   return obstacles;
+}
+
+/** Gardener allows only one supported version in each minor (V-CP-08). */
+function howToRelease({ major, minor }: Candidate, candidates: readonly Candidate[]): string {
+  const rival = candidates.find(
+    (each) =>
+      each.major === major && each.minor === minor && each.offer.classification === 'supported',
+  );
+  return `classify it as supported${rival ? `, and ${rival.version} as deprecated` : ''}`;
 }
 
 function lackOfSuccessor(

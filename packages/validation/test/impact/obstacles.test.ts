@@ -45,6 +45,18 @@ describe('a maintenance that finds no version', () => {
       mended,
     ],
     [
+      ['preview'],
+      'classify it as supported, and 1.0.0 as deprecated',
+      profileOf([
+        { ...expiring, classification: 'supported' },
+        imageOf('1.0.1', '1.0.0', { classification: 'preview' }),
+      ]),
+      profileOf([
+        { ...expiring, classification: 'deprecated' },
+        imageOf('1.0.1', '1.0.0', { classification: 'supported' }),
+      ]),
+    ],
+    [
       ['architecture'],
       'offer it for amd64',
       profileOf([expiring, { ...two, architectures: ['arm64'] }]),
