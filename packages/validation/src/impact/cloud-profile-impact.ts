@@ -26,7 +26,7 @@ import {
   requireValidChange,
   validateChange,
 } from './impact-request.js';
-import type { CloudProfileChange, CloudProfileImpact } from './impact-types.js';
+import type { CloudProfileChange, CloudProfileImpact, UncheckedPart } from './impact-types.js';
 import {
   assessShoot,
   findRefusals,
@@ -100,9 +100,18 @@ function assessChange(
     unanswered: answers
       .filter((answer) => answer.errors.length > 0)
       .map((answer) => ({ index: answer.index, ...answer.names, errors: answer.errors })),
-    unchecked,
+    unchecked: answers.some(hasGuessedDate) ? [...unchecked, unknownWindows] : unchecked,
   };
 }
+
+const hasGuessedDate = ({ lacksWindow, pools, controlPlane }: ShootImpact): boolean =>
+  lacksWindow === true && [...pools, controlPlane].some((each) => each?.updates.length);
+
+const unknownWindows: UncheckedPart = {
+  code: 'timeWindow',
+  detail:
+    'The maintenance windows of Shoots that state none. Their updates may come up to a day later.',
+};
 
 /** Says which NamespacedCloudProfiles are in the way of the change. */
 function checkChildren(profiles: AffectedProfiles, withdrawal: Withdrawal): readonly FieldError[] {

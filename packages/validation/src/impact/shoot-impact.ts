@@ -25,6 +25,8 @@ export interface ShootImpact {
   readonly errors: readonly FieldError[];
   readonly pools: readonly PoolOutlook[];
   readonly controlPlane?: ControlPlaneOutlook;
+  /** Whether its manifest leaves the maintenance window to the server. */
+  readonly lacksWindow?: boolean;
 }
 
 /** What is the same for all Shoots of a call. */
@@ -85,8 +87,9 @@ export function assessShoot(
   });
 
   const refusals = runRules(shootInUseRules, { ...context, shoot: view, names });
+  const lacksWindow = memberAt(view.spec, 'maintenance', 'timeWindow') === undefined;
   const isFollowed = view.pools.some(({ pinnedVersion }) => pinnedVersion === undefined);
-  if (isFollowed) return { refusals, errors: [], pools };
+  if (isFollowed) return { refusals, errors: [], pools, lacksWindow };
 
   const isAssumed = [before.stored, stored].some(
     (each) => each.view.version !== each.given.version,
@@ -98,7 +101,7 @@ export function assessShoot(
     ...after.controlPlane.outlook,
     ...compareFutures(before.future.controlPlane, after.controlPlane, stored),
   };
-  return { refusals, errors: [], pools, controlPlane };
+  return { refusals, errors: [], pools, controlPlane, lacksWindow };
 }
 
 /** Does only the part of `assessShoot` that decides whether Gardener accepts the change. */

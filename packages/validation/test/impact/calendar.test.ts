@@ -198,6 +198,23 @@ describe('what an answer does not know', () => {
     expect(codesOf(cloudProfile)).toEqual([]);
   });
 
+  it.each([
+    ['includes the hour of an update without a window', undefined, true, ['timeWindow']],
+    ['is not a window that no update needs', undefined, false, []],
+    ['is not a stated window', { begin: '220000+0000', end: '230000+0000' }, true, []],
+  ])('%s', (_title, timeWindow, machineImageVersion, codes) => {
+    const maintenance = {
+      timeWindow,
+      autoUpdate: { kubernetesVersion: false, machineImageVersion },
+    };
+    const { unchecked } = impactOf({
+      old: profileOf([one]),
+      cloudProfile: profileOf([one, imageOf('1.0.1', '1.0.0')]),
+      shoots: [manifest([poolOf('1.0.0')], { maintenance })],
+    });
+    expect(unchecked.map(({ code }) => code)).toEqual(codes);
+  });
+
   it('is not the image of a self-hosted Shoot on unmanaged machines', () => {
     const shoots = [shootOf([{ ...withoutVersion, controlPlane: {}, minimum: 1, maximum: 1 }])];
     expect(impactOf({ old: cloudProfile, cloudProfile: profileOf([one]), shoots })).toMatchObject({
