@@ -93,7 +93,9 @@ function createStates(call: Call, changes: Changes, { waitingFor }: Order) {
   function atTurnOf(pair: Pair): Profiles {
     if (isTouched(pair)) return stateWhile(waitingFor.get(pair) ?? new Set());
     // The profile of a Shoot that stays may be new to the repository.
-    return before.ofShoot(pair.object.value) === undefined ? after : before;
+    if (before.ofShoot(pair.object.value) === undefined) return after;
+    // A manifest that is behind its stored Shoot may name what the change takes away.
+    return pair.stored && after.ofShoot(pair.object.value) !== undefined ? after : before;
   }
   return { before, after, atTurnOf };
 }

@@ -108,6 +108,9 @@ export function listShootsAfter(
   for (const pair of changes.shoots.filter(({ isRemoved }) => !isRemoved)) {
     const current = currentOf(pair);
     const result = reports.get(pair)?.result;
+    const isRefusedCreation = !result && !current && !pair.isRepaired;
+    if (isRefusedCreation) continue;
+
     shoots.push(result ? { ...pair.object, value: { ...result } } : (current ?? pair.object));
     if (result && current) oldShoots.push(withNamespaceOf(result, current.value));
   }

@@ -86,7 +86,11 @@ function shootSection(shoot: ShootReport, isWide: boolean): CommentSection {
       blocks: [change.errors.map(errorLine)],
     };
   }
-  return { heading: `shoot ${title} (${where})`, blocks: impactBlocks(change, isWide) };
+  const preface = shoot.isTouched
+    ? []
+    : [['The change leaves this manifest alone. Applying it again has this effect:']];
+  const blocks = [...preface, ...impactBlocks(change, isWide)];
+  return { heading: `shoot ${title} (${where})`, blocks };
 }
 
 /** A profile that may be removed has no section, because `removalBlocks` names it. */

@@ -94,7 +94,10 @@ function readChange(call: Call, { object, old, stored }: ShootFiles) {
   const newer = listShootVersions(current).filter((version) => !stated.includes(version));
   if (previous !== undefined && newer.length > 0) {
     const versions = [...new Set(newer)].join(', ');
-    writeLine(call.stderr, `note: the stored Shoot runs ${versions}, which its old manifest lacks`);
+    writeLine(
+      call.stderr,
+      `note: the stored Shoot runs ${versions}, but its old manifest does not say so`,
+    );
   }
   return { old: current, shoot: shootAfterChange(current, previous, manifest) };
 }

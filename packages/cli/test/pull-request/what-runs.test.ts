@@ -85,6 +85,39 @@ describe('--shoots', () => {
     });
   });
 
+  describe('with a manifest that would take a rolled pool back', () => {
+    const rolledOn = (image: string) =>
+      shoot({}, { ...onImage(image), updateStrategy: 'AutoRollingUpdate' });
+    const eleven = version('11.0.0');
+    const base = { metal: offering(version('10.1.0'), eleven), shop: rolledOn('10.1.0') };
+    const stored = [storedAs(rolledOn('11.0.0'))];
+
+    it('says that the drain comes from a file that stays', async () => {
+      expect(await compare(base, base, '--shoots', stored)).toMatchObject({
+        code: 0,
+        stdout: expect.stringMatching(/leaves this manifest alone[^]*machines are replaced/),
+      });
+    });
+
+    it('warns if the change takes its version out of the profile', async () => {
+      const head = { ...base, metal: offering(eleven) };
+      expect(await compare(base, head, '--shoots', stored)).toMatchObject({
+        code: 0,
+        stdout: expect.stringMatching(/Gardener would refuse them:\n.*V-ADM-01/),
+      });
+    });
+  });
+
+  it('forecasts nothing for a Shoot that cannot be created', async () => {
+    const base = { metal: offering(version('10.1.0')) };
+    const metal = offering(version('10.1.0'), version('11.0.0'));
+    const head = { metal, shop: shoot({}, onImage('9.0.0')), dev: named('dev') };
+    expect(await jsonOf(base, head)).toMatchObject({
+      code: 1,
+      profiles: [{ pools: [{ shoot: 'dev' }] }],
+    });
+  });
+
   it('counts Shoots outside the repository against a profile, and not as deleted', async () => {
     const ten = version('10.1.0');
     const eleven = version('11.0.0');
