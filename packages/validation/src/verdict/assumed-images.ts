@@ -9,7 +9,8 @@ export function describeAssumedImages(
   submittedOld: unknown,
   change: ShootUpdate,
 ): string | undefined {
-  if (isFromServer(change.old)) return undefined;
+  const gotNoDefaults = change.old.object === submittedOld;
+  if (gotNoDefaults || isFromServer(change.old)) return undefined;
   const steps = existingPairs(change).filter(
     ({ pool, before }) => pool.isInPlace && pool.image?.version !== before.image?.version,
   );
