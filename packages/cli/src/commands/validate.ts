@@ -18,6 +18,7 @@ import type { PoolCheck } from '../validation/in-place-pools.js';
 import { printConfigWarnings, reviewConfigFile } from '../validation/node-config.js';
 import { type OldObjects, readOldObjects } from '../validation/old-objects.js';
 import { PoolSurroundings } from '../validation/pool-surroundings.js';
+import type { UsersCheck } from '../validation/profile-users.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
 /** One entry of `objects` in the JSON output. */
@@ -46,7 +47,7 @@ interface CheckContext {
   readonly oldObjects: OldObjects;
   /** Known only when all files have been read, like the next two. */
   readonly profiles?: Profiles;
-  readonly others?: readonly FileObject['value'][];
+  readonly checkUsers?: UsersCheck | undefined;
   readonly checkPool?: PoolCheck | undefined;
 }
 
@@ -74,8 +75,8 @@ export async function execute(call: Call): Promise<number> {
   const { entries, surroundings } = await readEntries(context, files);
   const commands = commandsFor({ flags: { filename: files, recursive: call.flags.recursive } });
   const checkPool = await surroundings.loadPoolCheck(commands);
-  const { profiles, others } = await readGardenObjects(call, entries);
-  const reports = finishChecks({ ...context, profiles, others, checkPool }, entries);
+  const { profiles, checkUsers } = await readGardenObjects(call, entries);
+  const reports = finishChecks({ ...context, profiles, checkUsers, checkPool }, entries);
   requireCheckedObject(files, reports);
   oldObjects.requireComparable();
 
@@ -137,9 +138,15 @@ async function readEntries(
 async function readGardenObjects(
   call: Call,
   entries: readonly Entry[],
-): Promise<Required<Pick<CheckContext, 'profiles' | 'others'>>> {
+): Promise<Required<Pick<CheckContext, 'profiles' | 'checkUsers'>>> {
   const objects = entries.filter(isUnchecked).filter((object) => !isPool(object));
-  return { profiles: await readProfiles(call, objects), others: objects.map(({ value }) => value) };
+  const profiles = await readProfiles(call, objects);
+  if (call.flags.old === undefined) return { profiles, checkUsers: undefined };
+
+  // This import is dynamic, because it brings the whole forecast, which only an update needs.
+  const { checkProfileUsers } = await import('../validation/profile-users.js');
+  const others = objects.map(({ value }) => value);
+  return { profiles, checkUsers: (update, options) => checkProfileUsers(others, update, options) };
 }
 
 /** Checks the objects that have waited, and prints the notes on all objects. */
@@ -156,7 +163,7 @@ function finishChecks(context: CheckContext, entries: Entry[]): readonly ObjectR
 }
 
 function check(context: CheckContext, object: FileObject): CheckResult {
-  const { call, options, oldObjects, profiles, others, checkPool } = context;
+  const { call, options, oldObjects, profiles, checkUsers, checkPool } = context;
   const notes: string[] = [];
   const bufferedCall = { ...call, stderr: { write: (text: string) => notes.push(text) } };
 
@@ -164,7 +171,7 @@ function check(context: CheckContext, object: FileObject): CheckResult {
   const checked =
     checkPool !== undefined && isPool(object)
       ? checkPool(object.value, old)
-      : checkObject(object.value, old, profiles, options, others);
+      : checkObject(object.value, old, profiles, options, checkUsers);
 
   printWarnings(bufferedCall, object, checked);
   return { report: buildReport(object, checked), notes };

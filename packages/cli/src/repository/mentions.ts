@@ -1,6 +1,5 @@
 // Searches the bytes of a file that cannot be parsed, or is a template, for signs of a Shoot or a
 // profile.
-import { createHash } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import type { FileSource } from '../files/list-files.js';
@@ -48,6 +47,8 @@ export async function findMentions(source: FileSource, path: string): Promise<Me
 }
 
 async function search(reader: FileReader): Promise<Mentions> {
+  // `node:crypto` is loaded on demand, because it would slow down the start.
+  const { createHash } = await import('node:crypto');
   const hash = createHash('sha256');
   let isText = true;
   for (let hasMore = true; hasMore;) {

@@ -37,7 +37,7 @@ import {
 import { describeAssumedVersions, listShootVersions } from '../shoots/shoot-files.js';
 import { deploymentDrainWarnings, poolDrainWarnings } from './drain-limits.js';
 import { checkFileModes } from './node-config.js';
-import { checkProfileUsers } from './profile-users.js';
+import type { UsersCheck } from './profile-users.js';
 
 /** The result of checking one object. */
 export interface ObjectCheck {
@@ -91,14 +91,14 @@ const rulesByKind: Partial<Readonly<Record<CheckedKind, Rules>>> = {
 /**
  * Checks the creation of an object, or its update if `old` is given. Unknown fields are errors.
  *
- * @param others The Shoots and profiles in the files, which may use a profile that changes.
+ * @param checkUsers Needed for the update of a profile.
  */
 export function checkObject(
   object: UncheckedObject,
   old: UncheckedObject | undefined,
   profiles: Profiles | undefined,
   options: JudgeShootOptions,
-  others: readonly UncheckedObject[] = [],
+  checkUsers?: UsersCheck,
 ): ObjectCheck {
   const kind = recognizeKind(object);
   if (kind === undefined) return checkUnrecognizedKind(object);
@@ -118,9 +118,8 @@ export function checkObject(
   }
 
   const isProfile = kind === 'CloudProfile' || kind === 'NamespacedCloudProfile';
-  if (isProfile && old !== undefined && errors.length === 0) {
-    const update = { old, profile: object, parent, others };
-    return { depth: 'rules', ...checkProfileUsers(update, ruleOptions) };
+  if (isProfile && old && checkUsers && errors.length === 0) {
+    return { depth: 'rules', ...checkUsers({ old, profile: object, parent }, ruleOptions) };
   }
 
   const warnings =

@@ -15,14 +15,19 @@ interface ProfileUpdate {
   /** It has passed its own rules. */
   readonly profile: UncheckedObject;
   readonly parent: unknown;
-  /** The Shoots and profiles in the files. */
-  readonly others: readonly UncheckedObject[];
 }
 
-export function checkProfileUsers(
-  { old, profile, parent, others }: ProfileUpdate,
+export type UsersCheck = (
+  update: ProfileUpdate,
   options: ValidationOptions,
-): { readonly errors: readonly FieldError[]; readonly unchecked?: Unchecked } {
+) => { readonly errors: readonly FieldError[]; readonly unchecked?: Unchecked };
+
+/** @param others The Shoots and profiles in the files. */
+export function checkProfileUsers(
+  others: readonly UncheckedObject[],
+  { old, profile, parent }: ProfileUpdate,
+  options: ValidationOptions,
+): ReturnType<UsersCheck> {
   if (sameContent(old['spec'], profile['spec'])) return { errors: [] };
 
   const shoots = others.filter(({ kind }) => kind === 'Shoot');
