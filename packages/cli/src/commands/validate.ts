@@ -143,7 +143,7 @@ async function readGardenObjects(
   const profiles = await readProfiles(call, objects);
   if (call.flags.old === undefined) return { profiles, checkUsers: undefined };
 
-  // This import is dynamic, because it brings the whole forecast, which only an update needs.
+  // This import is dynamic, so that a run without `--old` does not load the forecast code.
   const { checkProfileUsers } = await import('../validation/profile-users.js');
   const others = objects.map(({ value }) => value);
   return { profiles, checkUsers: (update, options) => checkProfileUsers(others, update, options) };

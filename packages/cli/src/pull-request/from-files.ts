@@ -94,7 +94,7 @@ function createStates(call: Call, changes: Changes, { waitingFor }: Order) {
     if (isTouched(pair)) return stateWhile(waitingFor.get(pair) ?? new Set());
     // The profile of a Shoot that stays may be new to the repository.
     if (before.ofShoot(pair.object.value) === undefined) return after;
-    // A manifest that is behind its stored Shoot may name what the change takes away.
+    // An outdated manifest may still use a version or machine type that the change removes.
     return pair.stored && after.ofShoot(pair.object.value) !== undefined ? after : before;
   }
   return { before, after, atTurnOf };

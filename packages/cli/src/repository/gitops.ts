@@ -16,7 +16,7 @@ export interface Delivery {
   readonly fields: Fields;
   /** Whether it leaves out subfolders, unless the folder has a kustomization. */
   readonly isFlat?: boolean;
-  /** Its patterns for the names of files, as a text. They are compared, and not evaluated. */
+  /** Argo CD's `include` and `exclude` globs. We only check whether they change. */
   readonly filter?: string;
   /** The command that prints the objects as they are applied. */
   readonly command: string;

@@ -65,7 +65,7 @@ export interface Inclusion {
   readonly file: string;
   /** The path of a kustomization. Empty for all GitOps objects, which may be renamed or moved. */
   readonly owner: string;
-  /** The patterns by which the owner may leave the file out. */
+  /** The owner's globs, which may exclude the file. */
   readonly filter?: string | undefined;
   readonly where: string;
 }

@@ -91,7 +91,7 @@ const rulesByKind: Partial<Readonly<Record<CheckedKind, Rules>>> = {
 /**
  * Checks the creation of an object, or its update if `old` is given. Unknown fields are errors.
  *
- * @param checkUsers Needed for the update of a profile.
+ * @param checkUsers Pass it with `old`, or a profile is not checked against its Shoots.
  */
 export function checkObject(
   object: UncheckedObject,
